@@ -1,12 +1,12 @@
-import { createStream } from '../src/testing/account-api';
-import { configuredAccounts } from '../src/testing/account-worlds';
-import { holderOf } from '../src/testing/monitoring';
-import { chooseAction } from './support/action-menu';
-import { expectClean } from './support/axe';
-import { goTo, pressEnter } from './support/console';
-import { logIn } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { createStream } from '#testing/account-api.ts';
+import { configuredAccounts } from '#testing/account-worlds.ts';
+import { holderOf } from '#testing/monitoring.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, pressEnter } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 const { accounts, system, of } = configuredAccounts();

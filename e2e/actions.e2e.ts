@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { Page, Response } from '@playwright/test';
-import { changingSubject } from '../scripts/changing-subject.ts';
-import { holderOf, sampleServers } from '../src/testing/monitoring';
-import { chooseAction } from './support/action-menu';
-import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console';
-import { expectRemoved, openRemoval } from './support/maintenance';
-import { isServiceMode, pageOnly } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { changingSubject } from '#scripts/changing-subject.ts';
+import { holderOf, sampleServers } from '#testing/monitoring.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console.ts';
+import { expectRemoved, openRemoval } from './support/maintenance.ts';
+import { isServiceMode, pageOnly } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /**
  * Collects the scripts that the page and its worker load from now on. The client library is excluded: its single file

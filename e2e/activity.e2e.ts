@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { AckPolicy, headers, type NatsConnection } from 'nats.ws';
-import { request } from '../scripts/cluster/request.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { askApp, createStream } from '../src/testing/account-api';
-import { retryingPublishOptions } from '../src/testing/new-stream';
-import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { addConnection } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { addConnection } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 /** Another client than Conclave. */

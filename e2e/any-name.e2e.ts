@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.ts';
-import { createStream } from '../src/testing/account-api';
-import { retryingPublishOptions } from '../src/testing/new-stream';
-import { chooseAction } from './support/action-menu';
-import { goTo, openDemo } from './support/console';
-import { addConnection } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { addConnection } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const long = 'PROD_COMMERCE_ORDER_FULFILLMENT_EVENTS_V2_SHARD_00_EU_CENTRAL_1';
 const stream = `${long}\u3000订单%#`;

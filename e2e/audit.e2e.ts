@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { auditedAccounts } from '../src/testing/account-worlds';
-import { goTo } from './support/console';
-import { logIn } from './support/login';
-import { pageOnly } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { auditedAccounts } from '#testing/account-worlds.ts';
+import { goTo } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { pageOnly } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 const { accounts, system } = auditedAccounts();

@@ -1,13 +1,13 @@
-import { addConnection } from './support/login';
+import { addConnection } from './support/login.ts';
 import { readFile } from 'node:fs/promises';
-import { connectAs } from '../scripts/demo/client.ts';
-import { askApp, createStream } from '../src/testing/account-api';
-import { retryingPublishOptions } from '../src/testing/new-stream';
-import { chooseAction } from './support/action-menu';
-import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 /** More than 20 MB of incompressible data in total. */

@@ -1,8 +1,8 @@
-import { second, workClient, type WorkClient } from '../src/testing/findings/work-client';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openHealthy } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { second, workClient, type WorkClient } from '#testing/findings/work-client.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const polled = { timeout: 60_000 };
 

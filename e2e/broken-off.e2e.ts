@@ -1,17 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { askApp, createStream } from '../src/testing/account-api';
-import { retryingPublishOptions } from '../src/testing/new-stream';
-import { chooseAction } from './support/action-menu';
-import { goTo, openDemo, type Demo } from './support/console';
-import { isServiceMode } from './support/mode';
-import { startRelay, type Relay } from './support/relay';
-import { sharedService } from './support/service';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { goTo, openDemo, type Demo } from './support/console.ts';
+import { isServiceMode } from './support/mode.ts';
+import { startRelay, type Relay } from './support/relay.ts';
+import { sharedService } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 let relay: Relay;

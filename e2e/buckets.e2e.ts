@@ -1,14 +1,14 @@
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { createHash, randomBytes } from 'node:crypto';
-import { askUntilAnswered } from '../scripts/demo/ask.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { createStream } from '../src/testing/account-api';
-import { retryingPublishOptions } from '../src/testing/new-stream';
-import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { addConnection } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { addConnection } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 

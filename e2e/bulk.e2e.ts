@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { askApp, askAs, createStream, publishAsApp } from '../src/testing/account-api';
-import { sampleServers } from '../src/testing/monitoring';
-import { chooseAction } from './support/action-menu';
-import { expectClean } from './support/axe';
-import { goTo, openDemo, pressEnter, streamRow } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askApp, askAs, createStream, publishAsApp } from '#testing/account-api.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, openDemo, pressEnter, streamRow } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.afterEach(() => world.dispose());

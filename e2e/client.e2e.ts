@@ -1,12 +1,12 @@
-import { connectAs } from '../scripts/demo/client.ts';
-import { askAs, createStream } from '../src/testing/account-api';
-import { configuredAccounts } from '../src/testing/account-worlds';
-import { sampleServers } from '../src/testing/monitoring';
-import { expectCleanAtRest } from './support/axe';
-import { goTo } from './support/console';
-import { addConnection, logIn, passwordOf } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askAs, createStream } from '#testing/account-api.ts';
+import { configuredAccounts } from '#testing/account-worlds.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo } from './support/console.ts';
+import { addConnection, logIn, passwordOf } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 const { accounts, system, of } = configuredAccounts();

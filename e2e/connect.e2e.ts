@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { expectKept, expectTold, logIn, logInWithCreds, problem } from './pages/connect-screen';
-import { pageOnly } from './support/mode';
-import { createOperatorMode, type Operator } from './support/operator';
-import { expect, test } from './support/test';
-import { startWorld, type World, type WorldOptions } from './support/world';
+import { expectKept, expectTold, logIn, logInWithCreds, problem } from './pages/connect-screen.ts';
+import { pageOnly } from './support/mode.ts';
+import { createOperatorMode, type Operator } from './support/operator.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World, type WorldOptions } from './support/world.ts';
 
 /** One server is enough to test authentication. */
 const startOne = (options: WorldOptions = {}) =>

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { request } from '../scripts/cluster/request.ts';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { askApp } from '../src/testing/account-api';
-import { actionsButton, chooseAction } from './support/action-menu';
-import { expectClean } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { askApp } from '#testing/account-api.ts';
+import { actionsButton, chooseAction } from './support/action-menu.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { request } from '../scripts/cluster/request.ts';
-import { createStream } from '../src/testing/account-api';
-import { openHealthy, pressEnter } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { createStream } from '#testing/account-api.ts';
+import { openHealthy, pressEnter } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.beforeAll(async () => {

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { askUntilAnswered } from '../scripts/demo/ask.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { request } from '../scripts/cluster/request.ts';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openHealthy, pressEnter } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openHealthy, pressEnter } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.beforeAll(async () => {

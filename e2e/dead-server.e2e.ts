@@ -1,13 +1,13 @@
-import { demoAccounts } from '../scripts/cluster/accounts.ts';
-import { newestLine } from '../scripts/nats-server/lines.ts';
-import { serverName } from '../src/domain/base/ids';
-import { peerIdOf } from '../src/domain/cluster/raft/peer-id';
-import { createStream, publishAsApp } from '../src/testing/account-api';
-import { sampleServers } from '../src/testing/monitoring';
-import { goTo, openDemo, pressEnter } from './support/console';
-import { expectRemoved, openRemoval } from './support/maintenance';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import { createStream, publishAsApp } from '#testing/account-api.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { goTo, openDemo, pressEnter } from './support/console.ts';
+import { expectRemoved, openRemoval } from './support/maintenance.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /** The only server in its zone, so streams can be pinned to it. */
 const dead = 'n3';

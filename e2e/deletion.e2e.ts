@@ -1,10 +1,10 @@
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { createStream } from '../src/testing/account-api';
-import { sampleServers } from '../src/testing/monitoring';
-import { chooseAction } from './support/action-menu';
-import { goTo, openHealthy, streamRow } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { createStream } from '#testing/account-api.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { goTo, openHealthy, streamRow } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 test.describe('deleting a stream', () => {
   let world: World;

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { askApp, createStream } from '../src/testing/account-api';
-import { chooseAction } from './support/action-menu';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openDemo, pressEnter } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openDemo, pressEnter } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const minute = 60_000_000_000;
 

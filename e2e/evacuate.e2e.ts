@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { askApp, createStream } from '../src/testing/account-api';
-import { expectClean } from './support/axe';
-import { goTo, openHealthy, pressEnter } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, openHealthy, pressEnter } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /** The only server in its zone, so a stream can be pinned to it. */
 const server = 'n3';

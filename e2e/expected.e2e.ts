@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.ts';
-import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
-import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo, saveExpected } from './support/console';
-import { actorName } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo, openDemo, saveExpected } from './support/console.ts';
+import { actorName } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.beforeAll(async () => {

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { holderOf, sampleServers } from '../src/testing/monitoring';
-import { copyRow, expectMetaLeader, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console';
-import { after, recordMarks } from './support/marks';
-import { expect, test } from './support/test';
-import { heal, hearAdvisories, startWorld, type World } from './support/world';
+import { holderOf, sampleServers } from '#testing/monitoring.ts';
+import { copyRow, expectMetaLeader, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console.ts';
+import { after, recordMarks } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { heal, hearAdvisories, startWorld, type World } from './support/world.ts';
 
 /** Milliseconds. An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settleTimeout = 60_000;

@@ -1,7 +1,7 @@
-import { expectClean } from './support/axe';
-import { goTo, openHealthy } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { expectClean } from './support/axe.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.beforeEach(async () => {

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { releasedLines, releasedText } from '../src/testing/first-release';
-import { goTo } from './support/console';
-import { logIn } from './support/login';
-import { pageOnly } from './support/mode';
-import { leaveStorage } from './support/released-storage';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { releasedLines, releasedText } from '#testing/first-release.ts';
+import { goTo } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { pageOnly } from './support/mode.ts';
+import { leaveStorage } from './support/released-storage.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 

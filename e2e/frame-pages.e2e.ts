@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { accountUsersOf } from '../scripts/demo/users.ts';
-import { scopes } from '../src/domain/session/access/scopes';
-import { expectCleanFrame } from './support/axe';
-import { startFrameService } from './support/frame-tokens';
-import { embed, startHost, type EmbedOptions, type Host } from './support/host';
-import { expect, test } from './support/test';
-import { heal, startWorld, type World } from './support/world';
+import { accountUsersOf } from '#scripts/demo/users.ts';
+import { scopes } from '#domain/session/access/scopes.ts';
+import { expectCleanFrame } from './support/axe.ts';
+import { startFrameService } from './support/frame-tokens.ts';
+import { embed, startHost, type EmbedOptions, type Host } from './support/host.ts';
+import { expect, test } from './support/test.ts';
+import { heal, startWorld, type World } from './support/world.ts';
 
 let world: World;
 let host: Host;

@@ -1,10 +1,10 @@
-import { connectAs } from '../scripts/demo/client.ts';
-import { askAs } from '../src/testing/account-api';
-import { retryingPublishOptions } from '../src/testing/new-stream';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openHealthy } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askAs } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const settled = { timeout: 90_000 };
 

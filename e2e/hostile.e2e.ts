@@ -1,9 +1,9 @@
-import { askAs } from '../src/testing/account-api';
-import { expectUnhurt, screens } from './pages/unhurt';
-import { openStreamTab } from './support/action-menu';
-import { goTo, openDemo } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld } from './support/world';
+import { askAs } from '#testing/account-api.ts';
+import { expectUnhurt, screens } from './pages/unhurt.ts';
+import { openStreamTab } from './support/action-menu.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld } from './support/world.ts';
 
 test('the most hostile stream and consumer that a real server accepts render as text on desktop and phone', async ({
   page,

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.ts';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openHealthy } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const settled = { timeout: 60_000 };
 

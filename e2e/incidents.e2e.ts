@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { chooseTriage } from './support/action-menu';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openDemo, openHealthy } from './support/console';
-import { actorName, isServiceMode } from './support/mode';
-import { expect, test } from './support/test';
-import { heal, startWorld, type World } from './support/world';
+import { chooseTriage } from './support/action-menu.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openDemo, openHealthy } from './support/console.ts';
+import { actorName, isServiceMode } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { heal, startWorld, type World } from './support/world.ts';
 
 /** An election after a crash takes up to 8 s, and a restarted server has to catch up. */
 const settled = { timeout: 60_000 };

@@ -1,9 +1,9 @@
-import { workClient, type WorkClient } from '../src/testing/findings/work-client';
-import { expectCleanInBothThemes } from './support/axe';
-import { openHealthy } from './support/console';
-import { actorName } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { workClient, type WorkClient } from '#testing/findings/work-client.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { openHealthy } from './support/console.ts';
+import { actorName } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const settled = { timeout: 90_000 };
 

@@ -1,7 +1,7 @@
-import { openHealthy, serverRow } from './support/console';
-import { after, recordMarks } from './support/marks';
-import { expect, test } from './support/test';
-import { startWorld } from './support/world';
+import { openHealthy, serverRow } from './support/console.ts';
+import { after, recordMarks } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld } from './support/world.ts';
 
 /** Milliseconds. `npm run bench` measures the actual time. */
 const greenAtMost = 10_000;

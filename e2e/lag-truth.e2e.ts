@@ -8,12 +8,12 @@ import {
   newest,
   round,
   writeTo,
-} from '../src/testing/lag-readings';
-import { holderOf, keepSampling, sampleServers } from '../src/testing/monitoring';
-import { copyRow, openHealthy } from './support/console';
-import { after, recordMarks } from './support/marks';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+} from '#testing/lag-readings.ts';
+import { holderOf, keepSampling, sampleServers } from '#testing/monitoring.ts';
+import { copyRow, openHealthy } from './support/console.ts';
+import { after, recordMarks } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 let stopWriting: () => Promise<void>;

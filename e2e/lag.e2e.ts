@@ -1,14 +1,14 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
-import { request } from '../scripts/cluster/request.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { createStream } from '../src/testing/account-api';
-import { sampleServers } from '../src/testing/monitoring';
-import { goTo, openHealthy, pressChord } from './support/console';
-import { exportJson } from './support/export';
-import { after, recordMarks, type MarkEntry } from './support/marks';
-import { expect, test } from './support/test';
-import { startWorld, type Cluster, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { goTo, openHealthy, pressChord } from './support/console.ts';
+import { exportJson } from './support/export.ts';
+import { after, recordMarks, type MarkEntry } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type Cluster, type World } from './support/world.ts';
 
 const stream = 'LAG';
 const place = `streams/APP/${stream}/replicas`;

@@ -1,9 +1,9 @@
-import { request } from '../scripts/cluster/request.ts';
-import { createStream, publishAsApp } from '../src/testing/account-api';
-import { goTo, openDemo } from './support/console';
-import { addConnection } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { createStream, publishAsApp } from '#testing/account-api.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { addConnection } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.beforeEach(async () => {

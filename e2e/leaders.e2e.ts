@@ -1,8 +1,8 @@
-import { sampleServers } from '../src/testing/monitoring';
-import { chooseAction } from './support/action-menu';
-import { goTo, openHealthy } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { sampleServers } from '#testing/monitoring.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 test.beforeAll(async () => {

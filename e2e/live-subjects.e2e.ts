@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { headers, type NatsConnection } from 'nats.ws';
-import { connectAs } from '../scripts/demo/client.ts';
-import { createStream } from '../src/testing/account-api';
-import { sampleMessages } from '../src/testing/protobuf/samples';
-import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { openFromPalette, startWatching, watchCounts } from './support/live-subjects';
-import { addConnection } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { sampleMessages } from '#testing/protobuf/samples.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { openFromPalette, startWatching, watchCounts } from './support/live-subjects.ts';
+import { addConnection } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const order = sampleMessages[0]!;
 let world: World;

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { createStream } from '../src/testing/account-api';
-import { expectClean } from './support/axe';
-import { goTo, openHealthy, pressEnter } from './support/console';
-import { proceedTo, step, verdict } from './support/maintenance';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { createStream } from '#testing/account-api.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, openHealthy, pressEnter } from './support/console.ts';
+import { proceedTo, step, verdict } from './support/maintenance.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 interface Jsz {
   readonly streams: number;

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
-import { askUntilAnswered } from '../scripts/demo/ask.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { expectClean } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { addConnection } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { addConnection } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const count = 1200;
 

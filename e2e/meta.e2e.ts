@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.ts';
-import { expectMetaLeader, goTo, openDemo, openHealthy } from './support/console';
-import { after, recordMarks } from './support/marks';
-import { expect, test } from './support/test';
-import { hearAdvisories, startWorld, type Cluster, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { expectMetaLeader, goTo, openDemo, openHealthy } from './support/console.ts';
+import { after, recordMarks } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { hearAdvisories, startWorld, type Cluster, type World } from './support/world.ts';
 
 /** Milliseconds. An isolated leader keeps its role for up to 20 s; the election after that takes up to 9 s. */
 const settleTimeout = 45_000;

@@ -1,15 +1,15 @@
 import type { Page } from '@playwright/test';
-import { demoAccounts } from '../scripts/cluster/accounts.ts';
-import { startCluster } from '../scripts/cluster/cluster.ts';
-import { Relay } from '../scripts/cluster/relay.ts';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
-import { newestLine } from '../scripts/nats-server/lines.ts';
-import { createStream } from '../src/testing/account-api';
-import { goTo } from './support/console';
-import { logIn } from './support/login';
-import { isServiceMode, pageOnly } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type Cluster, type World } from './support/world';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { Relay } from '#scripts/cluster/relay.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { createStream } from '#testing/account-api.ts';
+import { goTo } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { isServiceMode, pageOnly } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type Cluster, type World } from './support/world.ts';
 
 /** Two clusters with identical names and users, behind one address that can be switched between them. */
 const [line, names] = [newestLine, ['n1', 'n2', 'n3']];

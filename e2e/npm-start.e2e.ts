@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { askDemo } from '../scripts/demo/control.ts';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo } from './support/console';
-import { addressAfter, openDemo, openPanel, test, verdictOf } from './support/demo';
-import { expect } from './support/test';
+import { askDemo } from '#scripts/demo/control.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo } from './support/console.ts';
+import { addressAfter, openDemo, openPanel, test, verdictOf } from './support/demo.ts';
+import { expect } from './support/test.ts';
 
 const expectLiveWall = (page: Page) => expect(page.getByTestId('wall')).toHaveAttribute('data-liveness', 'live');
 

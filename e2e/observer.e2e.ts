@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { holderOf } from '../src/testing/monitoring';
-import { goTo, openDemo, serverRow, streamRow, waitForHealthy } from './support/console';
-import { isServiceMode } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { holderOf } from '#testing/monitoring.ts';
+import { goTo, openDemo, serverRow, streamRow, waitForHealthy } from './support/console.ts';
+import { isServiceMode } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 

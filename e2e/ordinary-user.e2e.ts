@@ -1,9 +1,9 @@
-import { request } from '../scripts/cluster/request.ts';
-import { chooseAction } from './support/action-menu';
-import { goTo } from './support/console';
-import { logIn } from './support/login';
-import { expect, test } from './support/test';
-import { startWorld } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { goTo } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld } from './support/world.ts';
 
 test('an ordinary user sees and manages its account', { tag: '@verify' }, async ({ page }) => {
   const world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { sampleServers, type SampledStream } from '../src/testing/monitoring';
-import { goTo, openHealthy } from './support/console';
-import { catchUpSlowly, publishAll, storedOn, withOrders } from './support/held-back';
-import { after, recordMarks } from './support/marks';
-import { expect, test } from './support/test';
-import { heal, startWorld, type Cluster, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { sampleServers, type SampledStream } from '#testing/monitoring.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { catchUpSlowly, publishAll, storedOn, withOrders } from './support/held-back.ts';
+import { after, recordMarks } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { heal, startWorld, type Cluster, type World } from './support/world.ts';
 
 /** Milliseconds. */
 const moveTimeout = 60_000;

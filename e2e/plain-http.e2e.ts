@@ -1,9 +1,9 @@
-import config from '../playwright.config';
-import { goTo } from './support/console';
-import { startFront } from './support/front';
-import { pageOnly } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld } from './support/world';
+import config from '../playwright.config.ts';
+import { goTo } from './support/console.ts';
+import { startFront } from './support/front.ts';
+import { pageOnly } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld } from './support/world.ts';
 
 const host = 'plain.test';
 const { launchOptions } = config.use ?? {};

@@ -1,10 +1,10 @@
-import { connectAs } from '../scripts/demo/client.ts';
-import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo } from './support/console';
-import { addConnection } from './support/login';
-import { walkThroughProtobuf } from './support/protobuf-journey';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { addConnection } from './support/login.ts';
+import { walkThroughProtobuf } from './support/protobuf-journey.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 

@@ -1,11 +1,11 @@
-import { request } from '../scripts/cluster/request.ts';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { createStream } from '../src/testing/account-api';
-import { sampleServers } from '../src/testing/monitoring';
-import { actionsButton, chooseAction, offeredActions } from './support/action-menu';
-import { goTo, openDemo } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { createStream } from '#testing/account-api.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { actionsButton, chooseAction, offeredActions } from './support/action-menu.ts';
+import { goTo, openDemo } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /*
  * Evacuating a server when no other is eligible leaves a stream under-replicated, and the servers never repair it.

@@ -1,12 +1,12 @@
-import { clusterWith } from '../src/testing/released';
-import { nodeOf } from '../src/testing/scripted-server/cluster';
-import { releasedPath, releasedText } from '../src/testing/second-release';
-import { expect, test } from './pages/test';
-import { goTo } from './support/console';
-import { startFrameService } from './support/frame-tokens';
-import { embed, startHost } from './support/host';
-import { pageOnly } from './support/mode';
-import { leaveStorage } from './support/released-storage';
+import { clusterWith } from '#testing/released.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { releasedPath, releasedText } from '#testing/second-release.ts';
+import { expect, test } from './pages/test.ts';
+import { goTo } from './support/console.ts';
+import { startFrameService } from './support/frame-tokens.ts';
+import { embed, startHost } from './support/host.ts';
+import { pageOnly } from './support/mode.ts';
+import { leaveStorage } from './support/released-storage.ts';
 
 const orders = { name: 'ORDERS', created: 1_798_628_310_172, holders: ['n1', 'n2', 'n3'] };
 const ofStorage = pageOnly('the browser’s database', '@verify');

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { generate } from 'selfsigned';
-import config from '../playwright.config';
-import { goTo } from './support/console';
-import { startFront, type Front } from './support/front';
-import { pageOnly } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import config from '../playwright.config.ts';
+import { goTo } from './support/console.ts';
+import { startFront, type Front } from './support/front.ts';
+import { pageOnly } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const host = 'console.test';
 const { launchOptions } = config.use ?? {};

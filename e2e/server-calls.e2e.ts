@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { expectClean } from './support/axe';
-import { goTo, openHealthy } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, openHealthy } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 interface Connz {
   readonly connections?: readonly { readonly cid: number; readonly name?: string }[];

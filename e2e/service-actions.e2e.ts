@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { createStream } from '../src/testing/account-api';
-import { goTo, pressEnter, waitForHealthy } from './support/console';
-import { clientUrl, startService, type TestService } from './support/service';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { goTo, pressEnter, waitForHealthy } from './support/console.ts';
+import { clientUrl, startService, type TestService } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const patient = { timeout: 60_000 };
 const stepDownSubject = '$JS.API.META.LEADER.STEPDOWN';

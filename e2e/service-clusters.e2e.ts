@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { browserKeyHeader } from '../src/domain/session/access/sign-in';
-import { startReceiver } from '../src/testing/webhook-receiver';
-import { chooseAction, chooseTriage } from './support/action-menu';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, pressEnter, serverRow, waitForOverview } from './support/console';
-import { exportFile, type ExportedTable } from './support/export';
-import { namesakeService, startNamesakes, type Label, type Namesakes } from './support/namesake-service';
-import { ask, signIn } from './support/service-client';
-import { expect, test } from './support/test';
+import { browserKeyHeader } from '#domain/session/access/sign-in.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { chooseAction, chooseTriage } from './support/action-menu.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, pressEnter, serverRow, waitForOverview } from './support/console.ts';
+import { exportFile, type ExportedTable } from './support/export.ts';
+import { namesakeService, startNamesakes, type Label, type Namesakes } from './support/namesake-service.ts';
+import { ask, signIn } from './support/service-client.ts';
+import { expect, test } from './support/test.ts';
 
 const patient = { timeout: 60_000 };
 

@@ -1,15 +1,15 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { startCluster, type Cluster } from '../scripts/cluster/cluster.ts';
-import { makeTemporaryFolder } from '../scripts/cluster/folder.ts';
-import { choosePort, releasePort } from '../scripts/cluster/ports.ts';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
-import { newestLine } from '../scripts/nats-server/lines.ts';
-import { launchService, runConclave } from '../scripts/service/process.ts';
-import { demoBuild } from '../scripts/setup/build.ts';
-import { clientUrl } from './support/service';
-import { ask } from './support/service-client';
-import { expect, test } from './support/test';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { launchService, runConclave } from '#scripts/service/process.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { clientUrl } from './support/service.ts';
+import { ask } from './support/service-client.ts';
+import { expect, test } from './support/test.ts';
 
 let cluster: Cluster;
 let url: string;

@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import type { Accounts } from '../scripts/cluster/accounts.ts';
-import { chooseAction } from './support/action-menu';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, waitForOverview } from './support/console';
-import { logIn } from './support/login';
-import { addressFor } from './support/people';
-import { startService } from './support/service';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, waitForOverview } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { addressFor } from './support/people.ts';
+import { startService } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const admin = { kind: 'password', user: 'admin', password: 'of-the-system-account' } as const;
 const app = { user: 'app', password: 'of-the-default-account' };

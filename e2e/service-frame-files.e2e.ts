@@ -1,16 +1,16 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { startCluster, type Cluster } from '../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
-import { newestLine } from '../scripts/nats-server/lines.ts';
-import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
-import { chooseAction } from './support/action-menu';
-import { bearer, startFrameService } from './support/frame-tokens';
-import { embed, startHost, type EmbedOptions, type Host } from './support/host';
-import { clientUrl } from './support/service';
-import { ask } from './support/service-client';
-import { expect, test } from './support/test';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { bearer, startFrameService } from './support/frame-tokens.ts';
+import { embed, startHost, type EmbedOptions, type Host } from './support/host.ts';
+import { clientUrl } from './support/service.ts';
+import { ask } from './support/service-client.ts';
+import { expect, test } from './support/test.ts';
 
 const patient = { timeout: 60_000 };
 const scopes = ['read', 'messages', 'publish', 'stream-create'] as const;

@@ -1,13 +1,13 @@
 import type { FrameLocator, Locator, Page } from '@playwright/test';
-import type { ConfirmRequest, EmbedScope } from '../src/sdk/protocol';
-import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
-import { chooseAction, offeredActions } from './support/action-menu';
-import { pressEnter } from './support/console';
-import { startFrameService, type FrameService } from './support/frame-tokens';
-import { embed, startHost, type Embedded, type EmbedOptions, type Host } from './support/host';
-import { stopServices } from './support/service';
-import { test as base, expect } from './support/test';
-import { startWorld, type World } from './support/world';
+import type { ConfirmRequest, EmbedScope } from '#sdk/protocol.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { chooseAction, offeredActions } from './support/action-menu.ts';
+import { pressEnter } from './support/console.ts';
+import { startFrameService, type FrameService } from './support/frame-tokens.ts';
+import { embed, startHost, type Embedded, type EmbedOptions, type Host } from './support/host.ts';
+import { stopServices } from './support/service.ts';
+import { test as base, expect } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 // All tests share one service.
 const test = base.extend({ services: ({}, use) => use(undefined) });

@@ -1,17 +1,17 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { startCluster, type Cluster } from '../scripts/cluster/cluster.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
-import { newestLine } from '../scripts/nats-server/lines.ts';
-import type { Scope } from '../src/domain/session/access/scopes';
-import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
-import { chooseAction } from './support/action-menu';
-import { pressEnter } from './support/console';
-import { startFrameService } from './support/frame-tokens';
-import { embed, startHost, type EmbedOptions, type Host } from './support/host';
-import { clientUrl } from './support/service';
-import { expect, test } from './support/test';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { Scope } from '#domain/session/access/scopes.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { pressEnter } from './support/console.ts';
+import { startFrameService } from './support/frame-tokens.ts';
+import { embed, startHost, type EmbedOptions, type Host } from './support/host.ts';
+import { clientUrl } from './support/service.ts';
+import { expect, test } from './support/test.ts';
 
 const patient = { timeout: 120_000 };
 

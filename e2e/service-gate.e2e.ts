@@ -1,11 +1,11 @@
 import { readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import { runConclave } from '../scripts/service/process.ts';
-import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
-import { expect, test } from './pages/test';
-import { addressFor, signInAs } from './support/people';
-import { startService, type TestService } from './support/service';
-import { ask, knock, openSocket, redeem, signIn, type RequestHeaders } from './support/service-client';
+import { runConclave } from '#scripts/service/process.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expect, test } from './pages/test.ts';
+import { addressFor, signInAs } from './support/people.ts';
+import { startService, type TestService } from './support/service.ts';
+import { ask, knock, openSocket, redeem, signIn, type RequestHeaders } from './support/service-client.ts';
 
 let service: TestService;
 test.beforeEach(async ({ start }) => {

@@ -1,5 +1,5 @@
-import { markupCases } from './markup/cases';
-import { test } from './support/test';
+import { markupCases } from './markup/cases.ts';
+import { test } from './support/test.ts';
 
 // `npm run verify markup` takes texts of every kind, and also waits for the findings of `clusters`.
 const mixed = '"><img/src=hurt>$t(ui:close){{name}}$&';

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { createStream } from '../src/testing/account-api';
-import { goTo, serverRow, waitForHealthy } from './support/console';
-import { clientUrl, startService, type TestService } from './support/service';
-import { expect, test } from './support/test';
-import { heal, startWorld, type World } from './support/world';
+import { createStream } from '#testing/account-api.ts';
+import { goTo, serverRow, waitForHealthy } from './support/console.ts';
+import { clientUrl, startService, type TestService } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { heal, startWorld, type World } from './support/world.ts';
 
 /** An election after a crash takes up to 8 s, and pages and the service back off between attempts (ms). */
 const patient = { timeout: 60_000 };

@@ -1,14 +1,14 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { nodeOf } from '../src/testing/scripted-server/cluster';
-import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
-import { startScriptedServer, type ScriptedServer } from '../src/testing/scripted-server/scripted-server';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, serverRow, waitForHealthy, waitForOverview } from './support/console';
-import { scriptedLogin } from './support/scripted';
-import { startService, type TestService } from './support/service';
-import { test as base, expect } from './support/test';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { startScriptedServer, type ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, serverRow, waitForHealthy, waitForOverview } from './support/console.ts';
+import { scriptedLogin } from './support/scripted.ts';
+import { startService, type TestService } from './support/service.ts';
+import { test as base, expect } from './support/test.ts';
 
 const test = base.extend<{ server: ScriptedServer; service: TestService }>({
   server: async ({}, use) => {

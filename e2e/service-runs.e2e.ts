@@ -1,17 +1,17 @@
 import type { Browser } from '@playwright/test';
-import { buildName } from '../scripts/setup/build.ts';
-import type { Run } from '../src/domain/runs/run';
-import type { Role } from '../src/domain/session/access/roles';
-import { Codec } from '../src/engine/codec';
-import { askApp, createStream } from '../src/testing/account-api';
-import { chooseAction } from './support/action-menu';
-import { expectClean } from './support/axe';
-import { goTo, waitForOverview } from './support/console';
-import { openFrameSocket, startFrameService, type FrameService } from './support/frame-tokens';
-import { addressFor } from './support/people';
-import { clientUrl } from './support/service';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { buildName } from '#scripts/setup/build.ts';
+import type { Run } from '#domain/runs/run.ts';
+import type { Role } from '#domain/session/access/roles.ts';
+import { Codec } from '#engine/codec.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectClean } from './support/axe.ts';
+import { goTo, waitForOverview } from './support/console.ts';
+import { openFrameSocket, startFrameService, type FrameService } from './support/frame-tokens.ts';
+import { addressFor } from './support/people.ts';
+import { clientUrl } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const patient = { timeout: 60_000 };
 

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import config from '../playwright.config';
-import { makeCertificates } from '../scripts/cluster/certificates.ts';
-import { expectCleanInBothThemes } from './support/axe';
-import { startReverseProxy, type ReverseProxy } from './support/reverse-proxy';
-import { password, test as base } from './support/team';
-import { expect } from './support/test';
+import config from '../playwright.config.ts';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { startReverseProxy, type ReverseProxy } from './support/reverse-proxy.ts';
+import { password, test as base } from './support/team.ts';
+import { expect } from './support/test.ts';
 
 const host = 'console.test';
 const { launchOptions } = config.use ?? {};

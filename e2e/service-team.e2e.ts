@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { appendFileSync, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type TLSSocket } from 'node:tls';
-import { makeCertificates } from '../scripts/cluster/certificates.ts';
-import { addressFor } from './support/people';
-import { ask, codeOf, knock, openSocket, type HttpReply, type RequestHeaders } from './support/service-client';
-import { password, test, type Team } from './support/team';
-import { expect } from './support/test';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { addressFor } from './support/people.ts';
+import { ask, codeOf, knock, openSocket, type HttpReply, type RequestHeaders } from './support/service-client.ts';
+import { password, test, type Team } from './support/team.ts';
+import { expect } from './support/test.ts';
 
 const url = 'https://console.example/nats';
 /** What a browser at that address sends, as a proxy passes it on. */

@@ -1,20 +1,20 @@
-import { request } from '../scripts/cluster/request.ts';
-import { newestLine } from '../scripts/nats-server/lines.ts';
-import type { TopicName } from '../src/contract/contract';
-import type { AuditEntry } from '../src/domain/actions/audit/entry';
-import type { Outcome } from '../src/domain/actions/commands/command';
-import { allOpenConnections, type ClientList } from '../src/domain/cluster/model/client-list';
-import type { StreamModel } from '../src/domain/cluster/model/cluster-model';
-import { trendKinds } from '../src/domain/cluster/trends/trend';
-import type { FailureListing } from '../src/domain/failures/listing';
-import { scopes } from '../src/domain/session/access/scopes';
-import { plainJson } from '../src/lib/plain-json';
-import { failureQuery } from '../src/testing/engine/failing';
-import { goTo, waitForOverview } from './support/console';
-import { exportJson } from './support/export';
-import type { Targets, Visitor } from './support/operations';
-import { askForAll, foreignAnswers, manualAnswers, namesAccount } from './support/rights-matrix';
-import { expect, test } from './support/test';
+import { request } from '#scripts/cluster/request.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { TopicName } from '#contract/contract.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import { allOpenConnections, type ClientList } from '#domain/cluster/model/client-list.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { trendKinds } from '#domain/cluster/trends/trend.ts';
+import type { FailureListing } from '#domain/failures/listing.ts';
+import { scopes } from '#domain/session/access/scopes.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import { failureQuery } from '#testing/engine/failing.ts';
+import { goTo, waitForOverview } from './support/console.ts';
+import { exportJson } from './support/export.ts';
+import type { Targets, Visitor } from './support/operations.ts';
+import { askForAll, foreignAnswers, manualAnswers, namesAccount } from './support/rights-matrix.ts';
+import { expect, test } from './support/test.ts';
 import {
   allowedPlan,
   alpha,
@@ -25,7 +25,7 @@ import {
   startTwoAccounts,
   type Side,
   type TwoAccounts,
-} from './support/two-accounts';
+} from './support/two-accounts.ts';
 
 const role = 'administrator';
 const pairs = [

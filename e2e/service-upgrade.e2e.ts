@@ -1,14 +1,14 @@
 import { dirname, join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { askUntilAnswered } from '../scripts/demo/ask.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { serveCluster, type ClusterService } from '../scripts/service/for-cluster.ts';
-import { expectCleanAtRest } from './support/axe';
-import { goTo } from './support/console';
-import { writeNextBuild } from './support/next-build';
-import { clientUrl, startService } from './support/service';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { serveCluster, type ClusterService } from '#scripts/service/for-cluster.ts';
+import { expectCleanAtRest } from './support/axe.ts';
+import { goTo } from './support/console.ts';
+import { writeNextBuild } from './support/next-build.ts';
+import { clientUrl, startService } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 let upgraded: ClusterService | undefined;

@@ -1,15 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { request } from '../scripts/cluster/request.ts';
-import { ReplicaLab } from '../src/testing/findings/replica-lab';
-import { chooseAction } from './support/action-menu';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, waitForOverview } from './support/console';
-import { startFrameService } from './support/frame-tokens';
-import { addressFor } from './support/people';
-import { clientUrl } from './support/service';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { ReplicaLab } from '#testing/findings/replica-lab.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, waitForOverview } from './support/console.ts';
+import { startFrameService } from './support/frame-tokens.ts';
+import { addressFor } from './support/people.ts';
+import { clientUrl } from './support/service.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const patient = { timeout: 60_000 };
 

@@ -1,12 +1,12 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from '@playwright/test';
-import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
-import { expect, test } from './pages/test';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, waitForOverview } from './support/console';
-import { addressFor } from './support/people';
-import { startService, type TestService } from './support/service';
-import { createWall } from './support/walls';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expect, test } from './pages/test.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, waitForOverview } from './support/console.ts';
+import { addressFor } from './support/people.ts';
+import { startService, type TestService } from './support/service.ts';
+import { createWall } from './support/walls.ts';
 
 let service: TestService;
 const kiosks: Page[] = [];

@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runConclave } from '../scripts/service/process.ts';
-import { buildName } from '../scripts/setup/build.ts';
-import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
-import { expect, test } from './pages/test';
-import { signInAs } from './support/people';
-import { startService, type TestService } from './support/service';
-import { ask, knock, openSocket, signIn, type RequestHeaders } from './support/service-client';
-import { createWall } from './support/walls';
+import { runConclave } from '#scripts/service/process.ts';
+import { buildName } from '#scripts/setup/build.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expect, test } from './pages/test.ts';
+import { signInAs } from './support/people.ts';
+import { startService, type TestService } from './support/service.ts';
+import { ask, knock, openSocket, signIn, type RequestHeaders } from './support/service-client.ts';
+import { createWall } from './support/walls.ts';
 
 const wallCode = 'code-of-the-provisioned-wall';
 let service: TestService;

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
-import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
-import { startReceiver } from '../src/testing/webhook-receiver';
-import { expect, test } from './pages/test';
-import { expectCleanInBothThemes } from './support/axe';
-import { waitForHealthy } from './support/console';
-import { startService } from './support/service';
-import { ask, signIn } from './support/service-client';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { expect, test } from './pages/test.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { waitForHealthy } from './support/console.ts';
+import { startService } from './support/service.ts';
+import { ask, signIn } from './support/service-client.ts';
 
 const failing = 'The webhook is failing';
 

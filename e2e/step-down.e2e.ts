@@ -1,7 +1,7 @@
-import { goTo, openDemo, openHealthy } from './support/console';
-import { isServiceMode } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { goTo, openDemo, openHealthy } from './support/console.ts';
+import { isServiceMode } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 test(
   'the meta leader steps down, and the page shows the new leader that the servers report',

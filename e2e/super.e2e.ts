@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { goTo, openDemo, serverRow } from './support/console';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { goTo, openDemo, serverRow } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /** Milliseconds. */
 const settleTimeout = 30_000;

@@ -1,10 +1,10 @@
-import { clusterWith } from '../src/testing/released';
-import { nodeOf, streamId } from '../src/testing/scripted-server/cluster';
-import { grantedProcess, releasedText, streamsIn } from '../src/testing/third-release';
-import { expect, test } from './pages/test';
-import { goTo } from './support/console';
-import { pageOnly } from './support/mode';
-import { leaveStorage } from './support/released-storage';
+import { clusterWith } from '#testing/released.ts';
+import { nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
+import { grantedProcess, releasedText, streamsIn } from '#testing/third-release.ts';
+import { expect, test } from './pages/test.ts';
+import { goTo } from './support/console.ts';
+import { pageOnly } from './support/mode.ts';
+import { leaveStorage } from './support/released-storage.ts';
 
 test(
   'what the third release saved in the browser is still available',

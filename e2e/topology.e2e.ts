@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
-import { askApp } from '../src/testing/account-api';
-import { goTo, openHealthy, serverRow } from './support/console';
-import { recordMarks, type MarkEntry } from './support/marks';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { askApp } from '#testing/account-api.ts';
+import { goTo, openHealthy, serverRow } from './support/console.ts';
+import { recordMarks, type MarkEntry } from './support/marks.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /** Milliseconds. */
 const settleTimeout = 30_000;

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { readBatch } from '../scripts/demo/read.ts';
-import { askAs } from '../src/testing/account-api';
-import { holderOf } from '../src/testing/monitoring';
-import { expectCleanInBothThemes } from './support/axe';
-import { goTo, openHealthy, serverRow, streamRow } from './support/console';
-import { expect, test } from './support/test';
-import { heal, startWorld, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { readBatch } from '#scripts/demo/read.ts';
+import { askAs } from '#testing/account-api.ts';
+import { holderOf } from '#testing/monitoring.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
+import { goTo, openHealthy, serverRow, streamRow } from './support/console.ts';
+import { expect, test } from './support/test.ts';
+import { heal, startWorld, type World } from './support/world.ts';
 
 /** A rate needs two polls and a sample; an election after a crash takes up to 8 s. */
 const settled = { timeout: 60_000 };

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { keepSampling, sampleServers, type ClusterSample, type SampledStream } from '../src/testing/monitoring';
-import { expectMetaLeader, goTo, openHealthy } from './support/console';
-import { exportJson } from './support/export';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { keepSampling, sampleServers, type ClusterSample, type SampledStream } from '#testing/monitoring.ts';
+import { expectMetaLeader, goTo, openHealthy } from './support/console.ts';
+import { exportJson } from './support/export.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 const demoStreams = 30;
 

@@ -1,11 +1,11 @@
 import type { Browser, Page } from '@playwright/test';
-import type { Accounts } from '../scripts/cluster/accounts.ts';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { copyRow, goTo, serverRow } from './support/console';
-import { logIn } from './support/login';
-import { isServiceMode } from './support/mode';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { copyRow, goTo, serverRow } from './support/console.ts';
+import { logIn } from './support/login.ts';
+import { isServiceMode } from './support/mode.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /**
  * A newly deployed cluster: only the system account is configured, with an administrator whose password is stored as a

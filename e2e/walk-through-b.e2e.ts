@@ -1,13 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { askUntilAnswered } from '../scripts/demo/ask.ts';
-import { connectAs } from '../scripts/demo/client.ts';
-import { holderOf, sampleServers } from '../src/testing/monitoring';
-import { chooseAction } from './support/action-menu';
-import { copyRow, goTo, openHealthy, serverRow, streamRow } from './support/console';
-import { expectRemoved, openRemoval } from './support/maintenance';
-import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { holderOf, sampleServers } from '#testing/monitoring.ts';
+import { chooseAction } from './support/action-menu.ts';
+import { copyRow, goTo, openHealthy, serverRow, streamRow } from './support/console.ts';
+import { expectRemoved, openRemoval } from './support/maintenance.ts';
+import { expect, test } from './support/test.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /*
  * Administers cluster C1 (n1 to n5) entirely in the browser, from an empty account to removing a server permanently.

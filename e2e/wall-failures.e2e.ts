@@ -1,8 +1,8 @@
-import { pageOnly } from './support/mode';
-import { startService } from './support/service';
-import { test } from './support/test';
-import { healthy, notLive, notResponding, watchWall } from './support/wall-watch';
-import { startWorld } from './support/world';
+import { pageOnly } from './support/mode.ts';
+import { startService } from './support/service.ts';
+import { test } from './support/test.ts';
+import { healthy, notLive, notResponding, watchWall } from './support/wall-watch.ts';
+import { startWorld } from './support/world.ts';
 
 // The short form of `npm run verify wall`.
 test(

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.ts';
-import { refusing, streamsOf } from '../src/testing/demo-writes';
-import { goTo, openHealthy, pressChord } from './support/console';
-import { exportJson } from './support/export';
-import { expect, test } from './support/test';
-import { heal, startWorld, type Cluster, type World } from './support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { refusing, streamsOf } from '#testing/demo-writes.ts';
+import { goTo, openHealthy, pressChord } from './support/console.ts';
+import { exportJson } from './support/export.ts';
+import { expect, test } from './support/test.ts';
+import { heal, startWorld, type Cluster, type World } from './support/world.ts';
 
 /** Milliseconds. An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settleTimeout = 45_000;

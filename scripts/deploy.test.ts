@@ -2,11 +2,11 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { name, version } from '../package.json';
-import { readConfig } from '../src/domain/session/installation/config';
-import { readCommandLine } from '../src/service/command-line';
-import { printHeaders } from '../src/service/headers-command';
-import { usage } from '../src/service/usage';
-import { variableOf } from '../src/service/variables';
+import { readConfig } from '#domain/session/installation/config.ts';
+import { readCommandLine } from '#service/command-line.ts';
+import { printHeaders } from '#service/headers-command.ts';
+import { usage } from '#service/usage.ts';
+import { variableOf } from '#service/variables.ts';
 import { demoAccounts } from './cluster/accounts.ts';
 import { root } from './setup/run.ts';
 

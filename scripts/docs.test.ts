@@ -2,7 +2,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { name } from '../package.json';
-import { usage } from '../src/service/usage';
+import { usage } from '#service/usage.ts';
 import { root } from './setup/run.ts';
 
 const pages = [...readdirSync(root), ...filesIn('docs')].filter((file) => file.endsWith('.md'));

@@ -1,7 +1,7 @@
 /** `npm run example:embed`: the demo's cluster, and the reference host as a tenant of the account ORDERS. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { startHost, type Tokens } from '../examples/embed/server.ts';
-import { serviceTokens } from '../examples/embed/service-tokens.ts';
+import { startHost, type Tokens } from '#examples/embed/server.ts';
+import { serviceTokens } from '#examples/embed/service-tokens.ts';
 import { startCluster, type Cluster, type ClusterOptions } from './cluster/cluster.ts';
 import { choosePort } from './cluster/ports.ts';
 import { actOn, takeDemo } from './demo/control.ts';
@@ -93,7 +93,7 @@ async function withJwts(binary: Binary, embed: object): Promise<Way> {
   const [{ servePages }, { operatorAccounts }, { natsJwts }] = await Promise.all([
     import('./serve/page-server.ts'),
     import('./cluster/operator-accounts.ts'),
-    import('../examples/embed/nats-jwts.ts'),
+    import('#examples/embed/nats-jwts.ts'),
   ]);
   const pages = await servePages({ root: demoBuild.directory, wsOrigins: [] });
   atEnd(pages.close);

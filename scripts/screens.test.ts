@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { screens } from '../e2e/support/screens';
+import { screens } from '#e2e/support/screens.ts';
 import { root } from './setup/run.ts';
 
 test('every route of a cluster is among the screens that the check of the package visits', () => {

@@ -1,12 +1,12 @@
 import { expect, test } from '@playwright/test';
-import { demoAccounts } from '../../scripts/cluster/accounts.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { forWork, report } from '../../src/testing/bench-results';
-import { recordMarks } from '../support/marks';
-import { startWorld, type Cluster, type World } from '../support/world';
-import { fullPicture } from './screen';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { forWork, report } from '#testing/bench-results.ts';
+import { recordMarks } from '#e2e/support/marks.ts';
+import { startWorld, type Cluster, type World } from '#e2e/support/world.ts';
+import { fullPicture } from './screen.ts';
 
 const accounts = 300;
 const streamsEach = 20;

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import type { World } from '../support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import type { World } from '#e2e/support/world.ts';
 
 export const messages = 1_000_000;
 const subjects = 100_000;

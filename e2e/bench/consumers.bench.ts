@@ -1,11 +1,11 @@
 import { setTimeout as measureFor } from 'node:timers/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { report } from '../../src/testing/bench-results';
-import { Fleet } from '../../src/testing/fleet';
-import { startWorld, type World } from '../support/world';
-import { baseline, releasedBuild } from './released-build';
-import { Watching } from './watching';
+import { connectAs } from '#scripts/demo/client.ts';
+import { report } from '#testing/bench-results.ts';
+import { Fleet } from '#testing/fleet.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { baseline, releasedBuild } from './released-build.ts';
+import { Watching } from './watching.ts';
 
 const minute = 60_000;
 let world: World;

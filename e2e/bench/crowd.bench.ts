@@ -1,15 +1,15 @@
 import { totalmem } from 'node:os';
 import { test, type Browser, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { forWork, report } from '../../src/testing/bench-results';
-import { Fleet } from '../../src/testing/fleet';
-import { recordMarks } from '../support/marks';
-import { startWorld, type Cluster } from '../support/world';
-import { tourOfConsumers } from './fleet-pages';
-import { measured } from './measured';
-import { reportNeighbour } from './neighbour';
-import { saidAt } from './seen';
-import { Watching } from './watching';
+import { connectAs } from '#scripts/demo/client.ts';
+import { forWork, report } from '#testing/bench-results.ts';
+import { Fleet } from '#testing/fleet.ts';
+import { recordMarks } from '#e2e/support/marks.ts';
+import { startWorld, type Cluster } from '#e2e/support/world.ts';
+import { tourOfConsumers } from './fleet-pages.ts';
+import { measured } from './measured.ts';
+import { reportNeighbour } from './neighbour.ts';
+import { saidAt } from './seen.ts';
+import { Watching } from './watching.ts';
 
 test('10,000 and 100,000 real consumers in one account', async ({ browser }) => {
   test.skip(totalmem() < 15 * 2 ** 30, 'the three servers take 11 GiB');

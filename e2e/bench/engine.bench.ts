@@ -1,10 +1,10 @@
 import { test } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { openHealthy } from '../support/console';
-import { recordMarks } from '../support/marks';
-import { startScriptedWorld } from '../support/scripted';
-import { saidAt } from './seen';
+import { report } from '#testing/bench-results.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { recordMarks } from '#e2e/support/marks.ts';
+import { startScriptedWorld } from '#e2e/support/scripted.ts';
+import { saidAt } from './seen.ts';
 
 test('the background worker crashes', async ({ browser }) => {
   const took: number[] = [];

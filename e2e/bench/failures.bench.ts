@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
-import { holderOf } from '../../src/testing/monitoring';
-import { goTo, openDemo, streamRow } from '../support/console';
-import { after, recordMarks } from '../support/marks';
-import { hearAdvisories, startWorld, type World } from '../support/world';
-import { saidAt } from './seen';
+import { report } from '#testing/bench-results.ts';
+import { holderOf } from '#testing/monitoring.ts';
+import { goTo, openDemo, streamRow } from '#e2e/support/console.ts';
+import { after, recordMarks } from '#e2e/support/marks.ts';
+import { hearAdvisories, startWorld, type World } from '#e2e/support/world.ts';
+import { saidAt } from './seen.ts';
 
 /** Milliseconds. An election after a crash takes up to 9 s. */
 const settleTimeout = 60_000;

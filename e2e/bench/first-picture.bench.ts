@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test, type Browser } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsCli } from '../../scripts/nats-cli/ensure.ts';
-import { report } from '../../src/testing/bench-results';
-import { Fleet } from '../../src/testing/fleet';
-import { clientUrl } from '../support/service';
-import { startWorld, type World } from '../support/world';
-import { fullPicture } from './screen';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { report } from '#testing/bench-results.ts';
+import { Fleet } from '#testing/fleet.ts';
+import { clientUrl } from '#e2e/support/service.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { fullPicture } from './screen.ts';
 
 const tries = 7;
 /** `sizes`: numbers of streams, each with its limit in percent of the CLI's time. */

@@ -1,8 +1,8 @@
 import { setTimeout as measureFor } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { Fleet } from '../../src/testing/fleet';
-import { goTo } from '../support/console';
-import { scroll, shows, sortBy } from './gestures';
+import { Fleet } from '#testing/fleet.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { scroll, shows, sortBy } from './gestures.ts';
 
 type Measure = (what: string, run: () => Promise<unknown>) => Promise<void>;
 

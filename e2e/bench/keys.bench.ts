@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { report } from '../../src/testing/bench-results';
-import { goTo, openDemo } from '../support/console';
-import { addConnection } from '../support/login';
-import { startWorld, type World } from '../support/world';
-import { measured } from './measured';
+import { connectAs } from '#scripts/demo/client.ts';
+import { report } from '#testing/bench-results.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { addConnection } from '#e2e/support/login.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { measured } from './measured.ts';
 
 const keys = 100_000;
 /** Keys written between checks that the server is keeping up. */

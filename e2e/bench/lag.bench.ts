@@ -1,10 +1,10 @@
 import { setTimeout as measureFor } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
-import { generateCluster, type ScriptedStream } from '../../src/testing/scripted-server/cluster';
-import { goTo, openDemo } from '../support/console';
-import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { shows } from './gestures';
-import { measured } from './measured';
+import { generateCluster, type ScriptedStream } from '#testing/scripted-server/cluster.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
+import { shows } from './gestures.ts';
+import { measured } from './measured.ts';
 
 const streams = 10_000;
 const servers = 9;

@@ -1,8 +1,8 @@
 import { test } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
-import { openHealthy } from '../support/console';
-import { startWorld, type World } from '../support/world';
-import { fullPicture, reportMainThread } from './screen';
+import { report } from '#testing/bench-results.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { fullPicture, reportMainThread } from './screen.ts';
 
 const tries = 12;
 

@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
-import { forWork, report } from '../../src/testing/bench-results';
-import { mainThreadTasks } from './trace';
+import { forWork, report } from '#testing/bench-results.ts';
+import { mainThreadTasks } from './trace.ts';
 
 /** Reports the main thread's tasks while a function runs. */
 export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<unknown>, max = 100) {

@@ -1,8 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
-import { goTo, openDemo } from '../support/console';
-import { startWorld, type World } from '../support/world';
-import { fillBigStream } from './big-stream';
-import { measured } from './measured';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { fillBigStream } from './big-stream.ts';
+import { measured } from './measured.ts';
 
 let world: World;
 test.beforeAll(async () => {

@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as measureFor } from 'node:timers/promises';
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { Codec } from '../../src/engine/codec';
-import { forWork, report } from '../../src/testing/bench-results';
-import { clientUrl } from '../support/service';
-import { ask, buildOf, openSocket, signIn } from '../support/service-client';
-import { startWorld } from '../support/world';
-import { Watching } from './watching';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { Codec } from '#engine/codec.ts';
+import { forWork, report } from '#testing/bench-results.ts';
+import { clientUrl } from '#e2e/support/service.ts';
+import { ask, buildOf, openSocket, signIn } from '#e2e/support/service-client.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { Watching } from './watching.ts';
 
 /** Visits a small cluster again and again, while the same service reads a large one for the first time. */
 export async function reportNeighbour(large: Cluster, size: string) {

@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test';
-import { slowness } from '../../scripts/test/machine-speed.ts';
-import { forWork, report } from '../../src/testing/bench-results';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { goTo, openDemo } from '../support/console';
-import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { mainThreadFrames, mainThreadTasks } from './trace';
+import { slowness } from '#scripts/test/machine-speed.ts';
+import { forWork, report } from '#testing/bench-results.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
+import { mainThreadFrames, mainThreadTasks } from './trace.ts';
 
 const streams = 10_000;
 const servers = 9;

@@ -1,9 +1,9 @@
 import { test } from '@playwright/test';
-import { forWork, report } from '../../src/testing/bench-results';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { chooseRole, openDemo } from '../support/console';
-import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { fullPicture, reportMainThread } from './screen';
+import { forWork, report } from '#testing/bench-results.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { chooseRole, openDemo } from '#e2e/support/console.ts';
+import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
+import { fullPicture, reportMainThread } from './screen.ts';
 
 const servers = 9;
 const tries = 10;

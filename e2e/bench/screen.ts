@@ -1,7 +1,7 @@
 import { expect, type Browser, type Page } from '@playwright/test';
-import { forWork, report } from '../../src/testing/bench-results';
-import { goTo } from '../support/console';
-import { mainThreadTasks } from './trace';
+import { forWork, report } from '#testing/bench-results.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { mainThreadTasks } from './trace.ts';
 
 /** When the page first showed all servers and streams (Unix time in ms). */
 export async function fullPicture(page: Page, whole: { servers: number; streams: number }): Promise<number> {

@@ -2,13 +2,13 @@ import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { ensureNatsCli } from '../../scripts/nats-cli/ensure.ts';
-import { report } from '../../src/testing/bench-results';
-import { chooseRole, goTo, waitForOverview } from '../support/console';
-import { clientUrl, startService, stopServices } from '../support/service';
-import { startWorld, type World } from '../support/world';
-import { fillBigStream, messages } from './big-stream';
-import { openUnwatched, type UnwatchedPage } from './unwatched-page';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { report } from '#testing/bench-results.ts';
+import { chooseRole, goTo, waitForOverview } from '#e2e/support/console.ts';
+import { clientUrl, startService, stopServices } from '#e2e/support/service.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { fillBigStream, messages } from './big-stream.ts';
+import { openUnwatched, type UnwatchedPage } from './unwatched-page.ts';
 
 const rounds = 3;
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { after, type recordMarks } from '../support/marks';
+import { after, type recordMarks } from '#e2e/support/marks.ts';
 
 /** Milliseconds. Anything slower fails the benchmark. */
 const patience = 60_000;

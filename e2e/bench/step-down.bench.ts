@@ -1,11 +1,11 @@
 import { expect, test, type Page } from '@playwright/test';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { testedLines } from '../../scripts/nats-server/tested-lines.ts';
-import { forWork, report } from '../../src/testing/bench-results';
-import { openHealthy } from '../support/console';
-import { recordMarks } from '../support/marks';
-import { hearAdvisories, startWorld } from '../support/world';
-import { saidAt } from './seen';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
+import { forWork, report } from '#testing/bench-results.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { recordMarks } from '#e2e/support/marks.ts';
+import { hearAdvisories, startWorld } from '#e2e/support/world.ts';
+import { saidAt } from './seen.ts';
 
 const tries = 20;
 

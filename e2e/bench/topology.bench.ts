@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
-import { goTo, openHealthy } from '../support/console';
-import { recordMarks } from '../support/marks';
-import { startWorld, type Cluster, type World } from '../support/world';
-import { saidAt } from './seen';
+import { report } from '#testing/bench-results.ts';
+import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { recordMarks } from '#e2e/support/marks.ts';
+import { startWorld, type Cluster, type World } from '#e2e/support/world.ts';
+import { saidAt } from './seen.ts';
 
 const tries = 3;
 /** Milliseconds. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { WebSocket } from 'ws';
-import { waitFor } from '../../scripts/cluster/wait.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 
 export interface UnwatchedPage {
   /** Runs a function in the page. It can use nothing from around it. */

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as measureFor } from 'node:timers/promises';
 import { expect, type Browser, type Page } from '@playwright/test';
-import { serveCluster, type ClusterService } from '../../scripts/service/for-cluster.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import { goTo, waitForOverview } from '../support/console';
-import { clientUrl } from '../support/service';
-import type { Cluster } from '../support/world';
+import { serveCluster, type ClusterService } from '#scripts/service/for-cluster.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { goTo, waitForOverview } from '#e2e/support/console.ts';
+import { clientUrl } from '#e2e/support/service.ts';
+import type { Cluster } from '#e2e/support/world.ts';
 
 let started = 0;
 

@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
-import { forWork, report } from '../../src/testing/bench-results';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { goTo, openDemo } from '../support/console';
-import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { mainThreadTasks } from './trace';
+import { forWork, report } from '#testing/bench-results.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
+import { mainThreadTasks } from './trace.ts';
 
 const streams = 10_000;
 

@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test';
-import { families, podName, realisticName, shardName } from '../../scripts/demo/realistic.ts';
-import { maxEntries } from '../../src/domain/actions/audit/activity';
-import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import { serverInfo } from '../../src/testing/scripted-server/replies';
-import { goTo, openDemo } from '../support/console';
-import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { scroll, shows, sortBy } from './gestures';
-import { measured } from './measured';
-import { fullPicture } from './screen';
+import { families, podName, realisticName, shardName } from '#scripts/demo/realistic.ts';
+import { maxEntries } from '#domain/actions/audit/activity.ts';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { serverInfo } from '#testing/scripted-server/replies.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
+import { scroll, shows, sortBy } from './gestures.ts';
+import { measured } from './measured.ts';
+import { fullPicture } from './screen.ts';
 
 const [servers, streams, consumers, connections] = [9, 10_000, 20_000, 18_000];
 const limit = 50;

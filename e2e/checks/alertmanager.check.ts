@@ -1,13 +1,13 @@
 /** The built service between real servers and a real Alertmanager, judged by what that tells a pager. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test as base, expect } from '@playwright/test';
-import { startAlertmanager } from '../../scripts/alertmanager/server.ts';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { launchService } from '../../scripts/service/process.ts';
-import { report } from '../../src/testing/bench-results';
-import { startReceiver } from '../../src/testing/webhook-receiver';
+import { startAlertmanager } from '#scripts/alertmanager/server.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { launchService } from '#scripts/service/process.ts';
+import { report } from '#testing/bench-results.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
 
 interface Alerting {
   readonly cluster: Cluster;

@@ -1,8 +1,8 @@
-import { holderOf, sampleServers } from '../../src/testing/monitoring';
-import { catchUpSlowly, publishAll, storedOn, withOrders } from '../support/held-back';
-import { expect, test } from '../support/test';
-import { startWorld, type World } from '../support/world';
-import { recordShownBehind } from './quiet/shown-behind';
+import { holderOf, sampleServers } from '#testing/monitoring.ts';
+import { catchUpSlowly, publishAll, storedOn, withOrders } from '#e2e/support/held-back.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { recordShownBehind } from './quiet/shown-behind.ts';
 
 /** Time limit for showing a held-back replica as behind (ms). */
 const limit = 10_000;

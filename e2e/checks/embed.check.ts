@@ -1,4 +1,4 @@
-import { embedCases } from '../embed/cases';
-import { hostVariants } from '../support/host';
+import { embedCases } from '#e2e/embed/cases.ts';
+import { hostVariants } from '#e2e/support/host.ts';
 
 embedCases(hostVariants);

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { goTo } from '../support/console';
-import { screens } from '../support/screens';
+import { goTo } from '#e2e/support/console.ts';
+import { screens } from '#e2e/support/screens.ts';
 
 /** Collects uncaught errors, console errors and violations of the Content Security Policy. */
 export async function collectErrors(page: Page): Promise<readonly string[]> {

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 import { AckPolicy, StorageType, type NatsConnection } from 'nats.ws';
-import type { Accounts } from '../../scripts/cluster/accounts.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { chooseAction } from '../support/action-menu';
-import { goTo } from '../support/console';
-import { logIn } from '../support/login';
-import { expect, test } from '../support/test';
-import { startWorld, type World } from '../support/world';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { logIn } from '#e2e/support/login.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
 
 const minutes = Number(process.env['CONCLAVE_FOOTPRINT_MINUTES'] ?? 10);
 const [kib, minute] = [1024, 60_000];

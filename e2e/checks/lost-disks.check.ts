@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import type { WebhookMessage } from '../../src/service/webhook/message';
-import { publishAsApp } from '../../src/testing/account-api';
-import { startReceiver } from '../../src/testing/webhook-receiver';
-import { expectCleanInBothThemes } from '../support/axe';
-import { openDemo, saveExpected } from '../support/console';
-import { afterServices, clientUrl, startService } from '../support/service';
-import { expect, test } from '../support/test';
-import { startWorld, type Cluster } from '../support/world';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { WebhookMessage } from '#service/webhook/message.ts';
+import { publishAsApp } from '#testing/account-api.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { openDemo, saveExpected } from '#e2e/support/console.ts';
+import { afterServices, clientUrl, startService } from '#e2e/support/service.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type Cluster } from '#e2e/support/world.ts';
 
 test.describe.configure({ mode: 'parallel', timeout: 420_000 });
 

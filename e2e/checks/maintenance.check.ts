@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { askApp, createStream } from '../../src/testing/account-api';
-import { startReceiver } from '../../src/testing/webhook-receiver';
-import { goTo, pressEnter, waitForHealthy } from '../support/console';
-import { proceedTo, step, verdict } from '../support/maintenance';
-import { startPublishers, storedIn } from '../support/numbered-traffic';
-import { startService, stopServices } from '../support/service';
-import { startWorld, type Cluster } from '../support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { goTo, pressEnter, waitForHealthy } from '#e2e/support/console.ts';
+import { proceedTo, step, verdict } from '#e2e/support/maintenance.ts';
+import { startPublishers, storedIn } from '#e2e/support/numbered-traffic.ts';
+import { startService, stopServices } from '#e2e/support/service.ts';
+import { startWorld, type Cluster } from '#e2e/support/world.ts';
 
 /** The longest election timeout is 9 s. A publisher needs up to a second more to try again (ms). */
 const electionTime = 10_000;

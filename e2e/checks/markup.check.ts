@@ -1,6 +1,6 @@
-import { markupTexts } from '../../src/testing/markup-texts';
-import { markupCases } from '../markup/cases';
-import { test } from '../support/test';
+import { markupTexts } from '#testing/markup-texts.ts';
+import { markupCases } from '#e2e/markup/cases.ts';
+import { test } from '#e2e/support/test.ts';
 
 const kinds = Object.values(markupTexts);
 const all = kinds.flat();

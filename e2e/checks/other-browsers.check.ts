@@ -1,9 +1,9 @@
-import { mainPages } from '../support/main-pages';
-import { afterServices, startService } from '../support/service';
-import { expect, test } from '../support/test';
-import { startWorld } from '../support/world';
-import { openFirefox } from './other-browsers/firefox';
-import { openWebKit } from './other-browsers/webkit';
+import { mainPages } from '#e2e/support/main-pages.ts';
+import { afterServices, startService } from '#e2e/support/service.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { openFirefox } from './other-browsers/firefox.ts';
+import { openWebKit } from './other-browsers/webkit.ts';
 
 const button = (text: string) => `//button[contains(., "${text}") and not(@aria-disabled="true")]`;
 

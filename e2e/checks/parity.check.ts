@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 import type { ServerInfo } from 'nats.ws';
-import { openStreamTab } from '../support/action-menu';
-import { goTo, openDemo } from '../support/console';
-import { expect, test } from '../support/test';
-import { startWorld, type Cluster, type World } from '../support/world';
-import { addIrregularities, loseMessages, stopTraffic } from './parity/assets';
-import { natsAs, type ConsumerInfo, type StreamInfo } from './parity/cli';
-import { Comparison, type Expected } from './parity/comparison';
-import { exportedRows, showAllColumns, shownRows, shownValues } from './parity/shown';
+import { openStreamTab } from '#e2e/support/action-menu.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type Cluster, type World } from '#e2e/support/world.ts';
+import { addIrregularities, loseMessages, stopTraffic } from './parity/assets.ts';
+import { natsAs, type ConsumerInfo, type StreamInfo } from './parity/cli.ts';
+import { Comparison, type Expected } from './parity/comparison.ts';
+import { exportedRows, showAllColumns, shownRows, shownValues } from './parity/shown.ts';
 
 // Large enough that lists render all their rows.
 test.use({ viewport: { width: 1920, height: 2000 }, timezoneId: 'UTC' });

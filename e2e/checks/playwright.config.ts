@@ -1,4 +1,4 @@
-import base from '../../playwright.config';
+import base from '../../playwright.config.ts';
 
 /** Runs serially, so that each check has all cores to itself. */
 export default {

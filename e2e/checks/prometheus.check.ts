@@ -3,13 +3,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { AckPolicy } from 'nats.ws';
-import { startAlertmanager } from '../../scripts/alertmanager/server.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { startReceiver } from '../../src/testing/webhook-receiver';
-import { portForProgram, startProgram } from '../support/programs';
-import { afterServices, clientUrl, startService, stopServices } from '../support/service';
-import { startTwoAccounts } from '../support/two-accounts';
+import { startAlertmanager } from '#scripts/alertmanager/server.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { portForProgram, startProgram } from '#e2e/support/programs.ts';
+import { afterServices, clientUrl, startService, stopServices } from '#e2e/support/service.ts';
+import { startTwoAccounts } from '#e2e/support/two-accounts.ts';
 
 interface Dashboard {
   readonly panels: readonly { readonly targets: readonly { readonly expr: string }[] }[];

@@ -3,15 +3,15 @@
  * Then each server is restarted. The third judges every finding, from start to end.
  */
 import { setTimeout as observeFor } from 'node:timers/promises';
-import { startTraffic } from '../../scripts/fixture/traffic.ts';
-import { workClient } from '../../src/testing/findings/work-client';
-import * as healthy from '../../src/testing/workloads/healthy';
-import { Shift } from '../../src/testing/workloads/shift';
-import { afterServices } from '../support/service';
-import { expect, test } from '../support/test';
-import { startWorld } from '../support/world';
-import { judgeFindings } from './quiet/findings';
-import { judgeLag, judgeMarks } from './quiet/pages';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
+import { workClient } from '#testing/findings/work-client.ts';
+import * as healthy from '#testing/workloads/healthy.ts';
+import { Shift } from '#testing/workloads/shift.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { judgeFindings } from './quiet/findings.ts';
+import { judgeLag, judgeMarks } from './quiet/pages.ts';
 
 const minute = 60_000;
 const minutes = Number(process.env['CONCLAVE_QUIET_MINUTES'] ?? 30);

@@ -1,13 +1,13 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { realisticName } from '../../scripts/demo/realistic.ts';
-import { askApp, createStream } from '../../src/testing/account-api';
-import { expectClean } from '../support/axe';
-import { goTo } from '../support/console';
-import { replacement } from '../support/maintenance';
-import { startCountedTraffic } from '../support/numbered-traffic';
-import { afterServices, startService, stopServices } from '../support/service';
-import { startWorld, type Cluster } from '../support/world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { realisticName } from '#scripts/demo/realistic.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { expectClean } from '#e2e/support/axe.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { replacement } from '#e2e/support/maintenance.ts';
+import { startCountedTraffic } from '#e2e/support/numbered-traffic.ts';
+import { afterServices, startService, stopServices } from '#e2e/support/service.ts';
+import { startWorld, type Cluster } from '#e2e/support/world.ts';
 
 const patient = { timeout: 120_000 };
 

@@ -2,16 +2,16 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { startProvider } from '../../src/testing/identity-provider';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import { bearer } from '../support/frame-tokens';
-import { portForProgram, startProgram } from '../support/programs';
-import { scriptedLogin } from '../support/scripted';
-import { afterServices, stopServices } from '../support/service';
-import { password, test } from '../support/team';
-import { look } from './questions/look';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { startProvider } from '#testing/identity-provider.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { bearer } from '#e2e/support/frame-tokens.ts';
+import { portForProgram, startProgram } from '#e2e/support/programs.ts';
+import { scriptedLogin } from '#e2e/support/scripted.ts';
+import { afterServices, stopServices } from '#e2e/support/service.ts';
+import { password, test } from '#e2e/support/team.ts';
+import { look } from './questions/look.ts';
 
 test.use({ ignoreHTTPSErrors: true });
 test.describe.configure({ mode: 'parallel' });

@@ -1,20 +1,20 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { AckPolicy } from 'nats.ws';
-import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.ts';
-import { Relay } from '../../scripts/cluster/relay.ts';
-import type { LineSpeed } from '../../scripts/cluster/slow-line.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import type { FetchResult } from '../../src/domain/account/consume';
-import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
-import type { ServerModel } from '../../src/domain/cluster/model/cluster-model';
-import { isLate, isNotResponding } from '../../src/domain/cluster/model/presence';
-import { createStream } from '../../src/testing/account-api';
-import { visit } from '../support/operations';
-import { afterServices, clientUrl, startService } from '../support/service';
-import { buildOf, signIn } from '../support/service-client';
-import { expect, test } from '../support/test';
+import { startCluster, type Cluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { Relay } from '#scripts/cluster/relay.ts';
+import type { LineSpeed } from '#scripts/cluster/slow-line.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { FetchResult } from '#domain/account/consume.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLate, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { createStream } from '#testing/account-api.ts';
+import { visit } from '#e2e/support/operations.ts';
+import { afterServices, clientUrl, startService } from '#e2e/support/service.ts';
+import { buildOf, signIn } from '#e2e/support/service-client.ts';
+import { expect, test } from '#e2e/support/test.ts';
 
 const duration = Number(process.env['CONCLAVE_SLOW_MINUTES'] ?? 5) * 60_000;
 

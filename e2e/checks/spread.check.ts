@@ -1,11 +1,11 @@
 import { expect, test, type Page } from '@playwright/test';
-import { realisticName } from '../../scripts/demo/realistic.ts';
-import { askApp, createStream } from '../../src/testing/account-api';
-import { expectClean } from '../support/axe';
-import { goTo } from '../support/console';
-import { startCountedTraffic } from '../support/numbered-traffic';
-import { afterServices, startService, stopServices } from '../support/service';
-import { startWorld, type Cluster } from '../support/world';
+import { realisticName } from '#scripts/demo/realistic.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { expectClean } from '#e2e/support/axe.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { startCountedTraffic } from '#e2e/support/numbered-traffic.ts';
+import { afterServices, startService, stopServices } from '#e2e/support/service.ts';
+import { startWorld, type Cluster } from '#e2e/support/world.ts';
 
 const patient = { timeout: 400_000 };
 const added = `${realisticName}-3`;

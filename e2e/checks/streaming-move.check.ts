@@ -1,15 +1,15 @@
 import type { Page } from '@playwright/test';
-import { keepDurableOnline, readChannel, startPublisher } from '../../scripts/streaming/client.ts';
-import { ensureStreamingServer } from '../../scripts/streaming/ensure.ts';
-import { startStreamingGroup, type StreamingServers } from '../../scripts/streaming/system.ts';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo } from '../support/console';
-import { openStreamingConsole, startMoveTarget, type ConsoleMode } from '../support/streaming';
-import { expect, test } from '../support/test';
-import type { World } from '../support/world';
-import { download, patient, press, switchOver } from './streaming/move-tab';
-import { channels, durablesOf, fill } from './streaming/old-system';
-import { expectMoved, lastSequences } from './streaming/verify';
+import { keepDurableOnline, readChannel, startPublisher } from '#scripts/streaming/client.ts';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { startStreamingGroup, type StreamingServers } from '#scripts/streaming/system.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { openStreamingConsole, startMoveTarget, type ConsoleMode } from '#e2e/support/streaming.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import type { World } from '#e2e/support/world.ts';
+import { download, patient, press, switchOver } from './streaming/move-tab.ts';
+import { channels, durablesOf, fill } from './streaming/old-system.ts';
+import { expectMoved, lastSequences } from './streaming/verify.ts';
 
 const total = Number(process.env['CONCLAVE_MOVED_MESSAGES'] ?? 100_000);
 const durables = durablesOf(total / channels.length);

@@ -1,19 +1,15 @@
 import type { Page } from '@playwright/test';
-import { keepDurableOnline } from '../../scripts/streaming/client.ts';
-import { leaveDurable, publishMany } from '../../scripts/streaming/fill.ts';
-import { ensureStreamingServer } from '../../scripts/streaming/ensure.ts';
-import {
-  startStreamingGroup,
-  startStreamingPartitions,
-  type StreamingServers,
-} from '../../scripts/streaming/system.ts';
-import { report } from '../../src/testing/bench-results';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo } from '../support/console';
-import { openStreamingConsole, startMoveTarget, type StreamingConsoleOptions } from '../support/streaming';
-import { expect, test } from '../support/test';
-import type { World } from '../support/world';
-import { patient, press } from './streaming/move-tab';
+import { keepDurableOnline } from '#scripts/streaming/client.ts';
+import { leaveDurable, publishMany } from '#scripts/streaming/fill.ts';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { startStreamingGroup, startStreamingPartitions, type StreamingServers } from '#scripts/streaming/system.ts';
+import { report } from '#testing/bench-results.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { openStreamingConsole, startMoveTarget, type StreamingConsoleOptions } from '#e2e/support/streaming.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import type { World } from '#e2e/support/world.ts';
+import { patient, press } from './streaming/move-tab.ts';
 
 let world: World;
 let binary: string;

@@ -1,12 +1,12 @@
-import { readChannel } from '../../scripts/streaming/client.ts';
-import { ensureStreamingServer } from '../../scripts/streaming/ensure.ts';
-import { startStreamingGroup } from '../../scripts/streaming/system.ts';
-import { goTo } from '../support/console';
-import { openStreamingConsole, startMoveTarget } from '../support/streaming';
-import { expect, test } from '../support/test';
-import { download, patient, press, switchOver } from './streaming/move-tab';
-import { channels, durablesOf, fill } from './streaming/old-system';
-import { expectMoved } from './streaming/verify';
+import { readChannel } from '#scripts/streaming/client.ts';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { startStreamingGroup } from '#scripts/streaming/system.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { openStreamingConsole, startMoveTarget } from '#e2e/support/streaming.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { download, patient, press, switchOver } from './streaming/move-tab.ts';
+import { channels, durablesOf, fill } from './streaming/old-system.ts';
+import { expectMoved } from './streaming/verify.ts';
 
 const size = 200;
 const started: { dispose: () => Promise<unknown> }[] = [];

@@ -1,8 +1,8 @@
-import { expect, test } from '../support/test';
-import { startWorld } from '../support/world';
-import { Facts } from './truth/facts';
-import { scenarios } from './truth/scenarios';
-import { noFaults, watchPages, type Row } from './truth/watch';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { Facts } from './truth/facts.ts';
+import { scenarios } from './truth/scenarios.ts';
+import { noFaults, watchPages, type Row } from './truth/watch.ts';
 import { loadavg } from 'node:os';
 
 const rows: (Row & { readonly name: string; readonly load: number })[] = [];

@@ -1,11 +1,11 @@
-import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import type { ScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import { wallPages } from '../../src/widgets/wall/wall-settings';
-import { scriptedLogin, startScriptedWorld } from '../support/scripted';
-import { expect, test } from '../support/test';
-import { typeLogin } from '../support/wall-watch';
-import { installFastClock } from './wall/fast-clock';
-import { measureMemory, type Memory } from './wall/memory';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import type { ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { wallPages } from '#widgets/wall/wall-settings.ts';
+import { scriptedLogin, startScriptedWorld } from '#e2e/support/scripted.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { typeLogin } from '#e2e/support/wall-watch.ts';
+import { installFastClock } from './wall/fast-clock.ts';
+import { measureMemory, type Memory } from './wall/memory.ts';
 
 /** Polls for liveness, one every 2 s. All others come on top. */
 const wantedPolls = Number(process.env['CONCLAVE_WALL_POLLS'] ?? 10_000);

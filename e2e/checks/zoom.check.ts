@@ -1,11 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
-import { createStream, publishAsApp } from '../../src/testing/account-api';
-import { actionsButton, chooseAction, chooseTriage, openStreamTab } from '../support/action-menu';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openHealthy, pressEnter } from '../support/console';
-import { proceedTo, verdict } from '../support/maintenance';
-import { expect, test } from '../support/test';
-import { heal, startWorld, type World } from '../support/world';
+import { createStream, publishAsApp } from '#testing/account-api.ts';
+import { actionsButton, chooseAction, chooseTriage, openStreamTab } from '#e2e/support/action-menu.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, openHealthy, pressEnter } from '#e2e/support/console.ts';
+import { proceedTo, verdict } from '#e2e/support/maintenance.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { heal, startWorld, type World } from '#e2e/support/world.ts';
 
 /* What opens on top of the main pages, or only in the course of an action. `e2e/pages/zoom.e2e.ts` has the pages. */
 

@@ -1,9 +1,9 @@
-import type { HostVariant } from '../support/host';
-import { handshakeFailures } from './handshake-failures';
-import { happyPaths } from './happy-paths';
-import { pageFailures } from './page-failures';
-import { test, useRig } from './rig';
-import { tokenFailures } from './token-failures';
+import type { HostVariant } from '#e2e/support/host.ts';
+import { handshakeFailures } from './handshake-failures.ts';
+import { happyPaths } from './happy-paths.ts';
+import { pageFailures } from './page-failures.ts';
+import { test, useRig } from './rig.ts';
+import { tokenFailures } from './token-failures.ts';
 
 /** Declares the tests of `conclave-embed/1` for each of these hosts. */
 export function embedCases(variants: readonly HostVariant[]): void {

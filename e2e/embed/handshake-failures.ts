@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { servePages } from '../../scripts/serve/page-server.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import type * as Sdk from '../../src/sdk/conclave-embed';
-import { embed, startHost } from '../support/host';
-import { expect } from '../support/test';
-import { expectProblem, problem, slow, streamLink, test, type Stage } from './rig';
-import { wireHost } from './wire-host';
+import { servePages } from '#scripts/serve/page-server.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import type * as Sdk from '#sdk/conclave-embed.ts';
+import { embed, startHost } from '#e2e/support/host.ts';
+import { expect } from '#e2e/support/test.ts';
+import { expectProblem, problem, slow, streamLink, test, type Stage } from './rig.ts';
+import { wireHost } from './wire-host.ts';
 
 /** The frame's own list then differs from the header, as on a web server that sends none. */
 const serveConfig = (page: Page, json: object) => page.route('**/config.json', (route) => route.fulfill({ json }));

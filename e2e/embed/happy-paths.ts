@@ -1,7 +1,7 @@
-import type { ConclaveConsoleElement, ConfirmRequest } from '../../src/sdk/conclave-embed';
-import { expect } from '../support/test';
-import { addStream, prepareDeletion, slow, streamLink, test, type Stage } from './rig';
-import { wireHost } from './wire-host';
+import type { ConclaveConsoleElement, ConfirmRequest } from '#sdk/conclave-embed.ts';
+import { expect } from '#e2e/support/test.ts';
+import { addStream, prepareDeletion, slow, streamLink, test, type Stage } from './rig.ts';
+import { wireHost } from './wire-host.ts';
 
 export function happyPaths(stage: Stage): void {
   const { rig, variant, issue, open } = stage;

@@ -1,11 +1,11 @@
 import { dirname, join } from 'node:path';
-import { serveCluster } from '../../scripts/service/for-cluster.ts';
-import { expectClean } from '../support/axe';
-import { startFrameService } from '../support/frame-tokens';
-import { writeNextBuild } from '../support/next-build';
-import { afterServices } from '../support/service';
-import { expect } from '../support/test';
-import { expectProblem, problem, slow, streamLink, test, type Stage } from './rig';
+import { serveCluster } from '#scripts/service/for-cluster.ts';
+import { expectClean } from '#e2e/support/axe.ts';
+import { startFrameService } from '#e2e/support/frame-tokens.ts';
+import { writeNextBuild } from '#e2e/support/next-build.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import { expect } from '#e2e/support/test.ts';
+import { expectProblem, problem, slow, streamLink, test, type Stage } from './rig.ts';
 
 export function pageFailures(stage: Stage): void {
   const { rig, issue, open } = stage;

@@ -1,12 +1,12 @@
 import type { FrameLocator, Page } from '@playwright/test';
-import type { ErrorCode } from '../../src/sdk/protocol';
-import { createStream } from '../../src/testing/account-api';
-import { chooseAction } from '../support/action-menu';
-import { startFrameService, type FrameService, type WantedToken } from '../support/frame-tokens';
-import { embed, startHost, type Embedded, type EmbedOptions, type Host, type HostVariant } from '../support/host';
-import { stopServices } from '../support/service';
-import { expect, test as base } from '../support/test';
-import { startWorld, type World } from '../support/world';
+import type { ErrorCode } from '#sdk/protocol.ts';
+import { createStream } from '#testing/account-api.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { startFrameService, type FrameService, type WantedToken } from '#e2e/support/frame-tokens.ts';
+import { embed, startHost, type Embedded, type EmbedOptions, type Host, type HostVariant } from '#e2e/support/host.ts';
+import { stopServices } from '#e2e/support/service.ts';
+import { expect, test as base } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
 
 /** All tests of a file share one service, which is stopped after the last. */
 export const test = base.extend({ services: ({}, use) => use(undefined) });

@@ -1,7 +1,7 @@
-import type { Token } from '../../src/sdk/protocol';
-import { expect } from '../support/test';
-import { expectProblem, prepareDeletion, problem, slow, streamLink, test, type Stage } from './rig';
-import { wireHost } from './wire-host';
+import type { Token } from '#sdk/protocol.ts';
+import { expect } from '#e2e/support/test.ts';
+import { expectProblem, prepareDeletion, problem, slow, streamLink, test, type Stage } from './rig.ts';
+import { wireHost } from './wire-host.ts';
 
 const never = () => new Promise<never>(() => undefined);
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { expect } from '../support/test';
-import type { Stage } from './rig';
+import { expect } from '#e2e/support/test.ts';
+import type { Stage } from './rig.ts';
 
 interface Received {
   readonly via: 'window' | 'port';

@@ -1,13 +1,13 @@
-import { startHost, type Host } from '../support/host';
-import { expect, test } from '../support/test';
-import { startWorld } from '../support/world';
-import { showClusters } from './clusters';
-import { showConnect } from './connect';
-import { fields } from './fields';
-import { showListed } from './listed';
-import { showReported } from './reported';
-import { showStored } from './stored';
-import { Witness } from './witness';
+import { startHost, type Host } from '#e2e/support/host.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { showClusters } from './clusters.ts';
+import { showConnect } from './connect.ts';
+import { fields } from './fields.ts';
+import { showListed } from './listed.ts';
+import { showReported } from './reported.ts';
+import { showStored } from './stored.ts';
+import { Witness } from './witness.ts';
 
 const batchSize = 10;
 

@@ -1,16 +1,16 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { launchService } from '../../scripts/service/process.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import { chooseTriage } from '../support/action-menu';
-import { afterServices } from '../support/service';
-import { expect } from '../support/test';
-import { addToReplies } from './replies';
-import { marked, textsOf, type Witness } from './witness';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { launchService } from '#scripts/service/process.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { chooseTriage } from '#e2e/support/action-menu.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import { expect } from '#e2e/support/test.ts';
+import { addToReplies } from './replies.ts';
+import { marked, textsOf, type Witness } from './witness.ts';
 
 /** A cluster's label is the name of its context's file, which cannot contain a slash. */
 const labelOf = (text: string) => marked(text.replaceAll('/', '_'), 'label');

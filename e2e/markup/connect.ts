@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { WebSocketServer } from 'ws';
-import { servePages } from '../../scripts/serve/page-server.ts';
-import { productionBuild } from '../../scripts/setup/build.ts';
-import { logIn } from '../pages/connect-screen';
-import { marked, textsOf, type Witness } from './witness';
+import { servePages } from '#scripts/serve/page-server.ts';
+import { productionBuild } from '#scripts/setup/build.ts';
+import { logIn } from '#e2e/pages/connect-screen.ts';
+import { marked, textsOf, type Witness } from './witness.ts';
 
 /** Refuses every login, and gives the user's name as the reason. */
 async function startRefusingServer() {

@@ -1,8 +1,8 @@
-import { chooseAction } from '../support/action-menu';
-import { exportFile, exportJson } from '../support/export';
-import { expect } from '../support/test';
-import type { Visit } from './visit';
-import { marked } from './witness';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { exportFile, exportJson } from '#e2e/support/export.ts';
+import { expect } from '#e2e/support/test.ts';
+import type { Visit } from './visit.ts';
+import { marked } from './witness.ts';
 
 /** A spreadsheet would run a cell that starts with `=` or `@`, also after a semicolon, so these get an apostrophe. */
 const inCsv = (text: string) => text.replace(/(?<=^|;)(?=[=@])/g, "'").replaceAll('"', '""');

@@ -1,6 +1,6 @@
-import type { ScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import type { Visit } from './visit';
-import { marked, textsOf } from './witness';
+import type { ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import type { Visit } from './visit.ts';
+import { marked, textsOf } from './witness.ts';
 
 /** The fields of each event. The first is the one to filter by. */
 const events = [

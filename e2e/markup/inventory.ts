@@ -1,14 +1,9 @@
-import type { ConsumerInfoResult } from '../../src/domain/account/consumer';
-import type {
-  AccountClaims,
-  AccountInfoReply,
-  AccountJetStream,
-  AccountStatz,
-} from '../../src/domain/replies/accounts';
-import type { AccountEvent, RefusedLogin } from '../../src/domain/replies/client-event';
-import type { Observation } from '../../src/domain/replies/observation';
-import type { ConnzReply, UserInfoReply, VarzReply } from '../../src/domain/replies/servers';
-import type { Field } from './fields';
+import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
+import type { AccountClaims, AccountInfoReply, AccountJetStream, AccountStatz } from '#domain/replies/accounts.ts';
+import type { AccountEvent, RefusedLogin } from '#domain/replies/client-event.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { ConnzReply, UserInfoReply, VarzReply } from '#domain/replies/servers.ts';
+import type { Field } from './fields.ts';
 
 interface Replies {
   readonly polled: Observation;

@@ -1,18 +1,18 @@
 import type { Page } from '@playwright/test';
-import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
-import { chooseAction } from '../support/action-menu';
-import { goTo, waitForOverview } from '../support/console';
-import { startScriptedWorld } from '../support/scripted';
-import { startService, stopServices } from '../support/service';
-import { expect } from '../support/test';
-import { showCopies } from './copies';
-import { showEvents } from './events';
-import { addToReplies } from './replies';
-import { showShell } from './shell';
-import { showTyped } from './typed';
-import { routeOf, type Search, type Visit } from './visit';
-import { showWall } from './wall';
-import { marked, type Witness } from './witness';
+import { addStream, generateCluster } from '#testing/scripted-server/cluster.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { goTo, waitForOverview } from '#e2e/support/console.ts';
+import { startScriptedWorld } from '#e2e/support/scripted.ts';
+import { startService, stopServices } from '#e2e/support/service.ts';
+import { expect } from '#e2e/support/test.ts';
+import { showCopies } from './copies.ts';
+import { showEvents } from './events.ts';
+import { addToReplies } from './replies.ts';
+import { showShell } from './shell.ts';
+import { showTyped } from './typed.ts';
+import { routeOf, type Search, type Visit } from './visit.ts';
+import { showWall } from './wall.ts';
+import { marked, type Witness } from './witness.ts';
 
 const hub = ['n1', 'n2', 'n3'];
 

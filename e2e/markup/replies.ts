@@ -1,4 +1,4 @@
-import type { ScriptedServer } from '../../src/testing/scripted-server/scripted-server';
+import type { ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,7 @@
-import { addStream, generateCluster, nodeOf, type ScriptedConsumer } from '../../src/testing/scripted-server/cluster';
-import type { ScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import { addToReplies, type Fields } from './replies';
-import { marked } from './witness';
+import { addStream, generateCluster, nodeOf, type ScriptedConsumer } from '#testing/scripted-server/cluster.ts';
+import type { ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { addToReplies, type Fields } from './replies.ts';
+import { marked } from './witness.ts';
 
 /** The service refuses these characters in a token's account. */
 export const tenantOf = (text: string) => marked(text.replaceAll(/[:*>]/g, '_'), 'tenant');

@@ -1,16 +1,16 @@
 import type { Locator, Page } from '@playwright/test';
-import type { ConfirmRequest } from '../../src/sdk/protocol';
-import { chooseAction, openStreamTab } from '../support/action-menu';
-import { startFrameService } from '../support/frame-tokens';
-import { embed, type Embedded, type Host } from '../support/host';
-import { startScriptedWorld } from '../support/scripted';
-import { stopServices } from '../support/service';
-import { expect } from '../support/test';
-import { addToReplies } from './replies';
-import { clusterWith, spoilReplies, tenantOf } from './reported-cluster';
-import { routeOf, type Search } from './visit';
-import { openWall } from './wall';
-import { attributesOf, marked, textsOf, type Witness } from './witness';
+import type { ConfirmRequest } from '#sdk/protocol.ts';
+import { chooseAction, openStreamTab } from '#e2e/support/action-menu.ts';
+import { startFrameService } from '#e2e/support/frame-tokens.ts';
+import { embed, type Embedded, type Host } from '#e2e/support/host.ts';
+import { startScriptedWorld } from '#e2e/support/scripted.ts';
+import { stopServices } from '#e2e/support/service.ts';
+import { expect } from '#e2e/support/test.ts';
+import { addToReplies } from './replies.ts';
+import { clusterWith, spoilReplies, tenantOf } from './reported-cluster.ts';
+import { routeOf, type Search } from './visit.ts';
+import { openWall } from './wall.ts';
+import { attributesOf, marked, textsOf, type Witness } from './witness.ts';
 
 /** Shows one text in every field that servers report, or that a token or a host supplies. */
 export async function showReported(page: Page, host: Host, witness: Witness, text: string): Promise<void> {

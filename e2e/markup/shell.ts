@@ -1,5 +1,5 @@
-import type { Visit } from './visit';
-import { marked, textsOf } from './witness';
+import type { Visit } from './visit.ts';
+import { marked, textsOf } from './witness.ts';
 
 /** Shows the texts in what the console has around its pages. */
 export async function showShell({ page, witness, texts, main, go }: Visit) {

@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
 import { headers } from 'nats.ws';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { createStream } from '../../src/testing/account-api';
-import { retryingPublishOptions } from '../../src/testing/new-stream';
-import { nameInWidth } from '../../src/widgets/text-width';
-import { startFrameService } from '../support/frame-tokens';
-import { embed, type Host } from '../support/host';
-import { expect } from '../support/test';
-import type { World } from '../support/world';
-import { marked, textsOf, type Witness } from './witness';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
+import { startFrameService } from '#e2e/support/frame-tokens.ts';
+import { embed, type Host } from '#e2e/support/host.ts';
+import { expect } from '#e2e/support/test.ts';
+import type { World } from '#e2e/support/world.ts';
+import { marked, textsOf, type Witness } from './witness.ts';
 
 /** A header's name ends at the first colon. */
 const headerName = (text: string) => marked(text.replaceAll(':', ';'), 'header');

@@ -1,8 +1,8 @@
-import { recordedBackup } from '../../src/testing/backups';
-import { saveExpected } from '../support/console';
-import { createWall } from '../support/walls';
-import type { Visit } from './visit';
-import { attributesOf, marked, textsOf } from './witness';
+import { recordedBackup } from '#testing/backups.ts';
+import { saveExpected } from '#e2e/support/console.ts';
+import { createWall } from '#e2e/support/walls.ts';
+import type { Visit } from './visit.ts';
+import { attributesOf, marked, textsOf } from './witness.ts';
 
 /** Shows the texts in what users type, paste, save or open, and then see again. */
 export async function showTyped(visit: Visit) {

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import type { ScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import type { TestService } from '../support/service';
-import type { Witness } from './witness';
+import type { ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import type { TestService } from '#e2e/support/service.ts';
+import type { Witness } from './witness.ts';
 
 export type Search = Readonly<Record<string, string>>;
 

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { shorten } from '../../src/text/literal';
-import type { TestService } from '../support/service';
-import type { Search, Visit } from './visit';
-import { marked, textsOf } from './witness';
+import { shorten } from '#text/literal.ts';
+import type { TestService } from '#e2e/support/service.ts';
+import type { Search, Visit } from './visit.ts';
+import { marked, textsOf } from './witness.ts';
 
 /** The screen is so tall that no list needs a second screenful. */
 export async function openWall(page: Page, { address }: TestService, search: Search = {}) {

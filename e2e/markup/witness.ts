@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect } from '../support/test';
+import { expect } from '#e2e/support/test.ts';
 
 /** A field's text is marked with the field's name, so that seeing it in another field does not count. */
 export const marked = (text: string, field: string) => `${text}~${field}`;

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { nodeOf, streamId } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { cutRoute } from '../../src/testing/scripted-server/links';
-import { expectCleanIn, expectCleanInBothThemes } from '../support/axe';
-import { goTo, openHealthy, serverRow } from '../support/console';
-import { pageOnly } from '../support/mode';
-import type { ScriptedWorld } from '../support/scripted';
-import { expect, test, type Start } from './test';
+import { nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { cutRoute } from '#testing/scripted-server/links.ts';
+import { expectCleanIn, expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, openHealthy, serverRow } from '#e2e/support/console.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import type { ScriptedWorld } from '#e2e/support/scripted.ts';
+import { expect, test, type Start } from './test.ts';
 
 /** Each page state once: its path, and a selector that shows it has rendered. */
 const screens = {

@@ -1,9 +1,9 @@
-import { addStream, nodeOf } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openDemo, openHealthy } from '../support/console';
-import { exportJson } from '../support/export';
-import { expect, test } from './test';
+import { addStream, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
+import { exportJson } from '#e2e/support/export.ts';
+import { expect, test } from './test.ts';
 
 function withBuckets() {
   const cluster = demoCluster();

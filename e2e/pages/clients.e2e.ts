@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
-import { pageOnly } from '../support/mode';
-import { expect, test } from './test';
+import { nodeOf, type ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, openDemo, openHealthy, pressChord } from '#e2e/support/console.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { expect, test } from './test.ts';
 
 /** Milliseconds. Clients and accounts are polled every five seconds. */
 const nextPoll = { timeout: 20_000 };

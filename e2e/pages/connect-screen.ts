@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import problems from '../../src/text/catalogues/en/problems';
+import problems from '#text/catalogues/en/problems.ts';
 
 export async function logIn(page: Page, url: string, user: string, password: string) {
   await page.getByLabel('Servers').fill(url);

@@ -1,9 +1,9 @@
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { pageOnly } from '../support/mode';
-import { createOperatorMode } from '../support/operator';
-import { scriptedLogin } from '../support/scripted';
-import { expectKept, expectTold, logIn, logInWithCreds, problem } from './connect-screen';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { createOperatorMode } from '#e2e/support/operator.ts';
+import { scriptedLogin } from '#e2e/support/scripted.ts';
+import { expectKept, expectTold, logIn, logInWithCreds, problem } from './connect-screen.ts';
+import { expect, test } from './test.ts';
 
 const { user, password } = scriptedLogin;
 

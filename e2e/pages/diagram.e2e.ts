@@ -1,6 +1,6 @@
-import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import { openDemo, openHealthy, serverRow } from '../support/console';
-import { expect, test } from './test';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { openDemo, openHealthy, serverRow } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 const laptop = { width: 1366, height: 768 };
 

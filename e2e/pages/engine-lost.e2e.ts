@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { realisticServers } from '../../scripts/demo/realistic.ts';
-import { goTo, openHealthy, serverRow, waitForHealthy } from '../support/console';
-import { pageOnly } from '../support/mode';
-import { expect, test } from './test';
+import { realisticServers } from '#scripts/demo/realistic.ts';
+import { goTo, openHealthy, serverRow, waitForHealthy } from '#e2e/support/console.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { expect, test } from './test.ts';
 
 /** Milliseconds. The worker is restarted after ten seconds without a response. */
 const settleTimeout = 40_000;

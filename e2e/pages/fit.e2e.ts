@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { goTo, openHealthy } from '../support/console';
-import { nameFaults } from '../support/name-faults';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { nameFaults } from '#e2e/support/name-faults.ts';
+import { expect, test } from './test.ts';
 
 /** The text of each element that is wider than its box. */
 const cutOff = (elements: Locator) =>

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { addStream, generateCluster, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
-import { hostile } from '../../src/testing/scripted-server/hostile';
-import { openStreamTab } from '../support/action-menu';
-import { goTo, openDemo } from '../support/console';
-import type { ScriptedWorld } from '../support/scripted';
-import { expect, test, type Start } from './test';
-import { expectUnhurt, screens } from './unhurt';
+import { addStream, generateCluster, type ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { hostile } from '#testing/scripted-server/hostile.ts';
+import { openStreamTab } from '#e2e/support/action-menu.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import type { ScriptedWorld } from '#e2e/support/scripted.ts';
+import { expect, test, type Start } from './test.ts';
+import { expectUnhurt, screens } from './unhurt.ts';
 
 /** Names that a cluster could report. `shown` is the text expected on the page. */
 const names = [

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { openDemo } from '../support/console';
-import { pageOnly } from '../support/mode';
-import { expect, test } from './test';
+import { openDemo } from '#e2e/support/console.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { expect, test } from './test.ts';
 
 /** Adds keys to the browser's key store and returns the names of all stored keys. */
 function storedKeys(page: Page, added: readonly string[] = []): Promise<IDBValidKey[]> {

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { nodeOf } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { expectClean } from '../support/axe';
-import { openHealthy, pressChord, serverRow } from '../support/console';
-import { expect, test } from './test';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expectClean } from '#e2e/support/axe.ts';
+import { openHealthy, pressChord, serverRow } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 const palette = (page: Page) => page.getByRole('dialog').getByRole('option');
 

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { readCatalogues } from '../../scripts/messages/catalogues.ts';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { expectClean } from '../support/axe';
-import { demoAddress, goTo, openHealthy } from '../support/console';
-import { mainPages } from '../support/main-pages';
-import { isServiceMode } from '../support/mode';
-import { expect, test } from './test';
+import { readCatalogues } from '#scripts/messages/catalogues.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expectClean } from '#e2e/support/axe.ts';
+import { demoAddress, goTo, openHealthy } from '#e2e/support/console.ts';
+import { mainPages } from '#e2e/support/main-pages.ts';
+import { isServiceMode } from '#e2e/support/mode.ts';
+import { expect, test } from './test.ts';
 
 const catalogues = readCatalogues('src/text/catalogues');
 const chinese = new Set(catalogues.get('zh-CN')!.values());

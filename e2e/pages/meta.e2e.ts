@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { goTo, openDemo, openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 const drawing = (page: Page) => page.getByTestId('meta-drawing');
 const member = (page: Page, name: string): Locator =>

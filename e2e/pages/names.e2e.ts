@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
-import { realisticName, realisticServers, shardName } from '../../scripts/demo/realistic.ts';
-import { addStream, nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
-import { realisticCluster } from '../../src/testing/scripted-server/realistic-cluster';
-import { wallPages } from '../../src/widgets/wall/wall-settings';
-import { goTo, openDemo, openHealthy } from '../support/console';
-import { nameFaults, shownTexts } from '../support/name-faults';
-import { realisticPages } from '../support/realistic-pages';
-import { startService } from '../support/service';
-import { measureWall, wallScreens } from '../support/wall-type';
-import { expect, test } from './test';
+import { realisticName, realisticServers, shardName } from '#scripts/demo/realistic.ts';
+import { addStream, nodeOf, type ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { realisticCluster } from '#testing/scripted-server/realistic-cluster.ts';
+import { wallPages } from '#widgets/wall/wall-settings.ts';
+import { goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
+import { nameFaults, shownTexts } from '#e2e/support/name-faults.ts';
+import { realisticPages } from '#e2e/support/realistic-pages.ts';
+import { startService } from '#e2e/support/service.ts';
+import { measureWall, wallScreens } from '#e2e/support/wall-type.ts';
+import { expect, test } from './test.ts';
 
 const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 390, height: 844 }, laptop, { width: 1920, height: 1080 }];

@@ -1,7 +1,7 @@
-import { nodeOf } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 test(
   'every screen can be reached in a low window and on a phone, and says when there is a problem',

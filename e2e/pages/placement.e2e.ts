@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
-import { expect, test } from './test';
+import { addStream, generateCluster } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { goTo, openDemo, openHealthy, pressChord } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 // Tall enough for all demo rows: only visible rows have labels.
 test.use({ viewport: { width: 1440, height: 1_400 } });

@@ -1,9 +1,9 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { demoAddress, goTo, openDemo, openHealthy } from '../support/console';
-import { pageOnly } from '../support/mode';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { demoAddress, goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { expect, test } from './test.ts';
 
 test('the built app runs without Content Security Policy violations', async ({ page, start }) => {
   const violations: string[] = [];

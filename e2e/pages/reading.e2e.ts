@@ -1,6 +1,6 @@
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 /** Texts that must not appear before the data has loaded. */
 const empty = ['No servers found yet', 'Servers0'];

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { recordedBackup } from '../../src/testing/backups';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { goTo, openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { recordedBackup } from '#testing/backups.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 test('a nats CLI account backup folder can be dropped, and one of its backups selected', async ({
   page,

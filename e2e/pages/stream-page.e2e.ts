@@ -1,9 +1,9 @@
-import { nodeOf } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { actionsButton, openStreamTab } from '../support/action-menu';
-import { expectCleanIn } from '../support/axe';
-import { copyRow, goTo, openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { actionsButton, openStreamTab } from '#e2e/support/action-menu.ts';
+import { expectCleanIn } from '#e2e/support/axe.ts';
+import { copyRow, goTo, openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 const orders = 'streams/ORDERS/ORDERS';
 

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { expectCleanInBothThemes } from '../support/axe';
-import { openHealthy, serverRow } from '../support/console';
-import { exportFile, exportJson } from '../support/export';
-import { expect, test } from './test';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { openHealthy, serverRow } from '#e2e/support/console.ts';
+import { exportFile, exportJson } from '#e2e/support/export.ts';
+import { expect, test } from './test.ts';
 
 const header = (page: Page, name: string) => page.getByRole('columnheader', { name, exact: true });
 const checkbox = (page: Page, name: string) => page.getByRole('checkbox', { name, exact: true });

@@ -1,9 +1,9 @@
-import type { ScriptedCluster } from '../../src/testing/scripted-server/cluster';
-import { realisticCluster } from '../../src/testing/scripted-server/realistic-cluster';
-import { startScriptedWorld, type ScriptedWorld, type ScriptedWorldOptions } from '../support/scripted';
-import { test as base } from '../support/test';
+import type { ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { realisticCluster } from '#testing/scripted-server/realistic-cluster.ts';
+import { startScriptedWorld, type ScriptedWorld, type ScriptedWorldOptions } from '#e2e/support/scripted.ts';
+import { test as base } from '#e2e/support/test.ts';
 
-export { expect } from '../support/test';
+export { expect } from '#e2e/support/test.ts';
 
 export type Start = (cluster?: ScriptedCluster, options?: ScriptedWorldOptions) => Promise<ScriptedWorld>;
 

@@ -1,10 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { cutRoute } from '../../src/testing/scripted-server/links';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openDemo, openHealthy } from '../support/console';
-import { expect, test, type Start } from './test';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { cutRoute } from '#testing/scripted-server/links.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
+import { expect, test, type Start } from './test.ts';
 
 /** Milliseconds. */
 const settleTimeout = 20_000;

@@ -1,7 +1,7 @@
-import { nodeOf, streamId } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { goTo, openDemo, openHealthy, serverRow } from '../support/console';
-import { expect, test } from './test';
+import { nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { goTo, openDemo, openHealthy, serverRow } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 test(
   'a page that fails to load shows an error and does not affect other pages',

@@ -1,12 +1,12 @@
-import { servePages } from '../../scripts/serve/page-server.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { pageOnly } from '../support/mode';
-import { scriptedLogin } from '../support/scripted';
-import { startService } from '../support/service';
-import { healthy, typeLogin, watchWall } from '../support/wall-watch';
-import { createWall } from '../support/walls';
-import { expect, test } from './test';
+import { servePages } from '#scripts/serve/page-server.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { scriptedLogin } from '#e2e/support/scripted.ts';
+import { startService } from '#e2e/support/service.ts';
+import { healthy, typeLogin, watchWall } from '#e2e/support/wall-watch.ts';
+import { createWall } from '#e2e/support/walls.ts';
+import { expect, test } from './test.ts';
 
 const small = (now = Date.now) => generateCluster({ servers: 3, streams: 2, accounts: 1, r3Share: 1, now });
 const asObserver = { account: 'MON' };

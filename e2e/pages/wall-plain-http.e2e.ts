@@ -1,10 +1,10 @@
-import config from '../../playwright.config';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
-import { startFront } from '../support/front';
-import { pageOnly } from '../support/mode';
-import { scriptedLogin } from '../support/scripted';
-import { typeLogin, watchWall } from '../support/wall-watch';
-import { expect, test } from './test';
+import config from '../../playwright.config.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { startFront } from '#e2e/support/front.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { scriptedLogin } from '#e2e/support/scripted.ts';
+import { typeLogin, watchWall } from '#e2e/support/wall-watch.ts';
+import { expect, test } from './test.ts';
 
 /** Resolves to this machine but, unlike localhost, is not a secure context. */
 const host = 'plain.test';

@@ -1,7 +1,7 @@
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { goTo, openDemo } from '../support/console';
-import { pageOnly } from '../support/mode';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { pageOnly } from '#e2e/support/mode.ts';
+import { expect, test } from './test.ts';
 
 test.use({ colorScheme: 'dark', timezoneId: 'UTC' });
 

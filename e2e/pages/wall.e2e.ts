@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { addStream, generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { wallPages } from '../../src/widgets/wall/wall-settings';
-import type { ScriptedWorld } from '../support/scripted';
-import { startService } from '../support/service';
-import { measureWall, wallScreens } from '../support/wall-type';
-import { expect, test } from './test';
+import { addStream, generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { wallPages } from '#widgets/wall/wall-settings.ts';
+import type { ScriptedWorld } from '#e2e/support/scripted.ts';
+import { startService } from '#e2e/support/service.ts';
+import { measureWall, wallScreens } from '#e2e/support/wall-type.ts';
+import { expect, test } from './test.ts';
 
 const settled = { timeout: 30_000 };
 const longName = (index: number) => `<b>nats-production-eu-central-1-statefulset-${String(index)}`;

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from './test.ts';
 
 const check = (page: Page) => page.getByTestId('wizard-check');
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });

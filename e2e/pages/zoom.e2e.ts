@@ -1,8 +1,8 @@
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openHealthy } from '../support/console';
-import { mainPages } from '../support/main-pages';
-import { expect, test } from './test';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { mainPages } from '#e2e/support/main-pages.ts';
+import { expect, test } from './test.ts';
 
 // Zooming in leaves a page fewer pixels.
 for (const zoom of [100, 200, 400])

@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
-import { generateCluster, nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
-import { realisticCluster } from '../../src/testing/scripted-server/realistic-cluster';
-import { chooseRole } from '../support/console';
-import { startScriptedWorld } from '../support/scripted';
-import { saveInBothThemes } from './save';
+import { generateCluster, nodeOf, type ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { realisticCluster } from '#testing/scripted-server/realistic-cluster.ts';
+import { chooseRole } from '#e2e/support/console.ts';
+import { startScriptedWorld } from '#e2e/support/scripted.ts';
+import { saveInBothThemes } from './save.ts';
 
 const viewports = [
   { width: 390, height: 844 },

@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
-import { addStream, generateCluster, nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
-import { cutRoute } from '../../src/testing/scripted-server/links';
-import { chooseRole, goTo } from '../support/console';
-import { startScriptedWorld } from '../support/scripted';
-import { saveScreenshot } from './save';
+import { addStream, generateCluster, nodeOf, type ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { cutRoute } from '#testing/scripted-server/links.ts';
+import { chooseRole, goTo } from '#e2e/support/console.ts';
+import { startScriptedWorld } from '#e2e/support/scripted.ts';
+import { saveScreenshot } from './save.ts';
 
 const drawings = [
   { drawing: 'meta', path: 'meta', shown: '[data-testid="meta-drawing"]' },

@@ -1,16 +1,16 @@
 /** The way from the incident about failed messages to their processing, on a cluster that is not the demo. */
 import { expect, test, type Page } from '@playwright/test';
 import type { NatsConnection } from 'nats.ws';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { askApp, createStream, publishAsApp } from '../../src/testing/account-api';
-import { chooseAction } from '../support/action-menu';
-import { goTo } from '../support/console';
-import { verdictOf } from '../support/demo';
-import { afterServices, clientUrl, startService, stopServices } from '../support/service';
-import { saveInBothThemes } from './save';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { verdictOf } from '#e2e/support/demo.ts';
+import { afterServices, clientUrl, startService, stopServices } from '#e2e/support/service.ts';
+import { saveInBothThemes } from './save.ts';
 
 const patient = { timeout: 90_000 };
 

@@ -1,16 +1,16 @@
 import { expect, test } from '@playwright/test';
-import { startHost as startReferenceHost } from '../../examples/embed/server.ts';
-import { serviceTokens } from '../../examples/embed/service-tokens.ts';
-import { choosePort } from '../../scripts/cluster/ports.ts';
-import { startTraffic } from '../../scripts/fixture/traffic.ts';
-import { accountUsersOf } from '../../scripts/demo/users.ts';
-import { scopes } from '../../src/domain/session/access/scopes';
-import { chooseAction } from '../support/action-menu';
-import { startFrameService } from '../support/frame-tokens';
-import { embed, startHost } from '../support/host';
-import { stopServices } from '../support/service';
-import { startWorld } from '../support/world';
-import { saveScreenshot } from './save';
+import { startHost as startReferenceHost } from '#examples/embed/server.ts';
+import { serviceTokens } from '#examples/embed/service-tokens.ts';
+import { choosePort } from '#scripts/cluster/ports.ts';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
+import { accountUsersOf } from '#scripts/demo/users.ts';
+import { scopes } from '#domain/session/access/scopes.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { startFrameService } from '#e2e/support/frame-tokens.ts';
+import { embed, startHost } from '#e2e/support/host.ts';
+import { stopServices } from '#e2e/support/service.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { saveScreenshot } from './save.ts';
 
 /** A tenant of the demo's real cluster, in the reference host and in a bare one that asks for navigation. */
 test('the frame', async ({ page, context }) => {

@@ -1,14 +1,14 @@
 /** A conversion, and the way from the incident about a site to its mirror and back, on two sites that are not the demo. */
 import { expect, test, type Page } from '@playwright/test';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { askApp, createStream, publishAsApp } from '../../src/testing/account-api';
-import { goTo } from '../support/console';
-import { verdictOf } from '../support/demo';
-import { afterServices, clientUrl, startService, stopServices } from '../support/service';
-import { saveInBothThemes } from './save';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { verdictOf } from '#e2e/support/demo.ts';
+import { afterServices, clientUrl, startService, stopServices } from '#e2e/support/service.ts';
+import { saveInBothThemes } from './save.ts';
 
 const patient = { timeout: 120_000 };
 const east = ['leaf1a', 'leaf1b', 'leaf1c'];

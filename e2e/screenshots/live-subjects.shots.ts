@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
-import { goTo } from '../support/console';
-import { openDemo, test, verdictOf } from '../support/demo';
-import { openFromPalette, startWatching, watchCounts } from '../support/live-subjects';
-import { afterServices, clientUrl, startService } from '../support/service';
-import { startTraceWorld } from '../support/trace-world';
-import { saveInBothThemes } from './save';
+import { goTo } from '#e2e/support/console.ts';
+import { openDemo, test, verdictOf } from '#e2e/support/demo.ts';
+import { openFromPalette, startWatching, watchCounts } from '#e2e/support/live-subjects.ts';
+import { afterServices, clientUrl, startService } from '#e2e/support/service.ts';
+import { startTraceWorld } from '#e2e/support/trace-world.ts';
+import { saveInBothThemes } from './save.ts';
 
 const patient = { timeout: 90_000 };
 const [laptop, phone] = [

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
-import { openHealthy } from '../support/console';
-import { proceedTo, verdict } from '../support/maintenance';
-import { startWorld } from '../support/world';
-import { saveInBothThemes } from './save';
+import { openHealthy } from '#e2e/support/console.ts';
+import { proceedTo, verdict } from '#e2e/support/maintenance.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { saveInBothThemes } from './save.ts';
 
 test('the maintenance of a server', async ({ page }) => {
   const world = await startWorld({ traffic: true });

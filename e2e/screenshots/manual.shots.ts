@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test';
-import { goTo, serverRow } from '../support/console';
-import { openDemo, openPanel, test, verdictOf } from '../support/demo';
-import { replacement } from '../support/maintenance';
-import { saveScreenshot } from './save';
+import { goTo, serverRow } from '#e2e/support/console.ts';
+import { openDemo, openPanel, test, verdictOf } from '#e2e/support/demo.ts';
+import { replacement } from '#e2e/support/maintenance.ts';
+import { saveScreenshot } from './save.ts';
 
 const patient = { timeout: 240_000 };
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { openDemo, openPanel, test, verdictOf } from '../support/demo';
-import { saveInBothThemes } from './save';
+import { openDemo, openPanel, test, verdictOf } from '#e2e/support/demo.ts';
+import { saveInBothThemes } from './save.ts';
 
 const viewports = [
   { width: 390, height: 844 },

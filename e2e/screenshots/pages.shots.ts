@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
-import { languages } from '../../src/text/locale';
-import { goTo, openHealthy } from '../support/console';
-import { mainPages } from '../support/main-pages';
-import { startWorld } from '../support/world';
-import { saveInBothThemes } from './save';
+import { languages } from '#text/locale.ts';
+import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { mainPages } from '#e2e/support/main-pages.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { saveInBothThemes } from './save.ts';
 
 const viewports = [
   { width: 1440, height: 900 },

@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { goTo } from '../support/console';
-import { verdictOf } from '../support/demo';
-import { walkThroughProtobuf } from '../support/protobuf-journey';
-import { afterServices, clientUrl, startService, stopServices } from '../support/service';
-import { saveInBothThemes } from './save';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { verdictOf } from '#e2e/support/demo.ts';
+import { walkThroughProtobuf } from '#e2e/support/protobuf-journey.ts';
+import { afterServices, clientUrl, startService, stopServices } from '#e2e/support/service.ts';
+import { saveInBothThemes } from './save.ts';
 
 test.use({
   viewport: { width: 1366, height: 900 },

@@ -1,15 +1,15 @@
-import { realisticName, realisticServers } from '../../scripts/demo/realistic.ts';
-import { accountUsersOf } from '../../scripts/demo/users.ts';
-import { chooseAction } from '../support/action-menu';
-import { goTo, waitForHealthy } from '../support/console';
-import { openRemoval } from '../support/maintenance';
-import { nameFaults } from '../support/name-faults';
-import { realisticPages } from '../support/realistic-pages';
-import { startService, stopServices } from '../support/service';
-import { expect, test } from '../support/test';
-import { wallScreens } from '../support/wall-type';
-import { startWorld } from '../support/world';
-import { saveInBothThemes, saveScreenshot } from './save';
+import { realisticName, realisticServers } from '#scripts/demo/realistic.ts';
+import { accountUsersOf } from '#scripts/demo/users.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { goTo, waitForHealthy } from '#e2e/support/console.ts';
+import { openRemoval } from '#e2e/support/maintenance.ts';
+import { nameFaults } from '#e2e/support/name-faults.ts';
+import { realisticPages } from '#e2e/support/realistic-pages.ts';
+import { startService, stopServices } from '#e2e/support/service.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { wallScreens } from '#e2e/support/wall-type.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { saveInBothThemes, saveScreenshot } from './save.ts';
 
 const [phone, laptop] = [
   { width: 390, height: 844 },

@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test';
-import { addStream, generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import { expectClean } from '../support/axe';
-import { chooseRole, goTo, waitForOverview } from '../support/console';
-import { startScriptedWorld } from '../support/scripted';
-import { startWorld } from '../support/world';
-import { saveInBothThemes } from './save';
+import { addStream, generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { expectClean } from '#e2e/support/axe.ts';
+import { chooseRole, goTo, waitForOverview } from '#e2e/support/console.ts';
+import { startScriptedWorld } from '#e2e/support/scripted.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { saveInBothThemes } from './save.ts';
 
 const patiently = { timeout: 120_000 };
 

@@ -1,17 +1,17 @@
 /** The pictures of the task pages that need more than the calm shop. */
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { createStream, publishAsApp } from '../../src/testing/account-api';
-import { startProvider } from '../../src/testing/identity-provider';
-import { chooseAction } from '../support/action-menu';
-import { goTo, pressEnter, saveExpected } from '../support/console';
-import { openDemo, test, verdictOf } from '../support/demo';
-import { afterServices, clientUrl, startService, stopServices } from '../support/service';
-import { password, test as teamTest } from '../support/team';
-import { saveInBothThemes } from './save';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { createStream, publishAsApp } from '#testing/account-api.ts';
+import { startProvider } from '#testing/identity-provider.ts';
+import { chooseAction } from '#e2e/support/action-menu.ts';
+import { goTo, pressEnter, saveExpected } from '#e2e/support/console.ts';
+import { openDemo, test, verdictOf } from '#e2e/support/demo.ts';
+import { afterServices, clientUrl, startService, stopServices } from '#e2e/support/service.ts';
+import { password, test as teamTest } from '#e2e/support/team.ts';
+import { saveInBothThemes } from './save.ts';
 
 const patient = { timeout: 60_000 };
 

@@ -1,11 +1,11 @@
 import { expect, test, type Page } from '@playwright/test';
-import { startTraffic } from '../../scripts/fixture/traffic.ts';
-import { wallPages } from '../../src/widgets/wall/wall-settings';
-import { waitForHealthy } from '../support/console';
-import { startService, stopServices } from '../support/service';
-import { measureWall, wallScreens } from '../support/wall-type';
-import { startWorld } from '../support/world';
-import { saveScreenshot } from './save';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
+import { wallPages } from '#widgets/wall/wall-settings.ts';
+import { waitForHealthy } from '#e2e/support/console.ts';
+import { startService, stopServices } from '#e2e/support/service.ts';
+import { measureWall, wallScreens } from '#e2e/support/wall-type.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { saveScreenshot } from './save.ts';
 
 /** Every picture of the wall on every screen, with its computed type sizes. */
 test('the wall, calm and in trouble', async ({ page, context }) => {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { connectAs } from '../../scripts/demo/client.ts';
+import type { connectAs } from '#scripts/demo/client.ts';
 
 type Connection = Awaited<ReturnType<typeof connectAs>>;
 

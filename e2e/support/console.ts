@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import { realisticName, realisticServers } from '../../scripts/demo/realistic.ts';
-import { isServiceMode } from './mode';
-import { sharedService, type TestServiceOptions } from './service';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { realisticName, realisticServers } from '#scripts/demo/realistic.ts';
+import { isServiceMode } from './mode.ts';
+import { sharedService, type TestServiceOptions } from './service.ts';
 
 type DemoRole = 'admin' | 'observer';
 

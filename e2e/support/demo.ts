@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { endLeftOvers } from '../../scripts/cluster/guardian.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { root } from '../../scripts/setup/run.ts';
-import { test as base } from './test';
+import { endLeftOvers } from '#scripts/cluster/guardian.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { root } from '#scripts/setup/run.ts';
+import { test as base } from './test.ts';
 
 export interface Demo {
   /** Holds the folder `1` of the demo, in place of `.cache/demo`. */

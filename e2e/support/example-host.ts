@@ -1,5 +1,5 @@
 import type { FrameLocator, Page } from '@playwright/test';
-import { expect } from './test';
+import { expect } from './test.ts';
 
 export const frameOf = (page: Page): FrameLocator => page.frameLocator('conclave-console iframe');
 

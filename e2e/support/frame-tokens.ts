@@ -1,13 +1,13 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { frameProtocol } from '../../src/domain/session/access/frame-tokens';
-import type { Role } from '../../src/domain/session/access/roles';
-import { scopes, type Scope } from '../../src/domain/session/access/scopes';
-import { hashToken, newToken } from '../../src/service/access/credentials';
-import type { IssuedToken } from '../../src/service/frames/frame-tokens';
-import { afterServices, startService, type TestService, type TestServiceOptions } from './service';
-import { ask, openSocket } from './service-client';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { frameProtocol } from '#domain/session/access/frame-tokens.ts';
+import type { Role } from '#domain/session/access/roles.ts';
+import { scopes, type Scope } from '#domain/session/access/scopes.ts';
+import { hashToken, newToken } from '#service/access/credentials.ts';
+import type { IssuedToken } from '#service/frames/frame-tokens.ts';
+import { afterServices, startService, type TestService, type TestServiceOptions } from './service.ts';
+import { ask, openSocket } from './service-client.ts';
 
 /** By default for alice, an operator of the whole cluster with all scopes, for 10 minutes. */
 export interface WantedToken {

@@ -1,8 +1,8 @@
 import type { NatsConnection } from 'nats.ws';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { askUntilAnswered } from '../../scripts/demo/ask.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import type { Cluster } from './world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import type { Cluster } from './world.ts';
 
 /** Number of messages in flight at a time. */
 const batch = 500;

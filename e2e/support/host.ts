@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { FrameLocator, Page } from '@playwright/test';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import type * as Sdk from '../../src/sdk/conclave-embed';
+import { demoBuild } from '#scripts/setup/build.ts';
+import type * as Sdk from '#sdk/conclave-embed.ts';
 
 /**
  * Conclave is on 127.0.0.1. `same-site`: so is the host, on another port. `cross-site`: the host is on localhost.

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
-import type { Credentials } from '../../src/domain/session/access/credentials';
-import { waitForOverview } from './console';
-import { isServiceMode } from './mode';
-import { sharedService } from './service';
-import type { World } from './world';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { waitForOverview } from './console.ts';
+import { isServiceMode } from './mode.ts';
+import { sharedService } from './service.ts';
+import type { World } from './world.ts';
 
 /** Narrows credentials to a user and password, or throws. */
 export function passwordOf(login: Credentials) {

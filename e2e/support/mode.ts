@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { ownerGrant } from '../../src/service/access/grant';
+import { ownerGrant } from '#service/access/grant.ts';
 
 /** Whether the running test reaches its cluster through the Conclave service. See `playwright.config.ts`. */
 export const isServiceMode = () => test.info().project.metadata['mode'] === 'service';

@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { launchService, type ServiceProcess } from '../../scripts/service/process.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import { createStream, publishAsApp } from '../../src/testing/account-api';
-import { clientUrl } from './service';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { launchService, type ServiceProcess } from '#scripts/service/process.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { createStream, publishAsApp } from '#testing/account-api.ts';
+import { clientUrl } from './service.ts';
 
 export type Label = 'eu' | 'us' | 'down';
 export type Namesakes = Awaited<ReturnType<typeof startNamesakes>>;

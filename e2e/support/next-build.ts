@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { buildName, demoBuild, serviceProgram } from '../../scripts/setup/build.ts';
-import { readBuild } from '../../src/service/http/static-files.ts';
+import { buildName, demoBuild, serviceProgram } from '#scripts/setup/build.ts';
+import { readBuild } from '#service/http/static-files.ts';
 
 /**
  * Copies the program and its pages as if they were a later release, which is far cheaper than building one: the build has

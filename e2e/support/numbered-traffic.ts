@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { askApp, createStream } from '../../src/testing/account-api';
-import type { Cluster } from './world';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import type { Cluster } from './world.ts';
 
 /** Publishes numbered messages to each stream, on its name as the subject, and repeats each with its `Nats-Msg-Id` until it is acknowledged. */
 export async function startPublishers(cluster: Cluster, streams: readonly string[]) {

@@ -1,10 +1,10 @@
 import { inspect } from 'node:util';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import type { Operation, OpName, TopicName } from '../../src/contract/contract';
-import { allFailures } from '../../src/domain/failures/listing';
-import { Codec } from '../../src/engine/codec';
-import { isRecord } from '../../src/lib/is-record';
-import { ask, openSocket, type RequestHeaders } from './service-client';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { Operation, OpName, TopicName } from '#contract/contract.ts';
+import { allFailures } from '#domain/failures/listing.ts';
+import { Codec } from '#engine/codec.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { ask, openSocket, type RequestHeaders } from './service-client.ts';
 
 /** Asks the service for each of its operations, with arguments that work for a role that has it. */
 

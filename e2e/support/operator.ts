@@ -1,7 +1,7 @@
 import { encodeAccount, encodeOperator, encodeUser } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser } from '@nats-io/nkeys';
-import type { Accounts } from '../../scripts/cluster/accounts.ts';
-import { credentialsFile } from '../../src/testing/user-credentials';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { credentialsFile } from '#testing/user-credentials.ts';
 
 /** An operator and its accounts, as `nsc` would create them. Users have signed credentials instead of passwords. */
 export interface Operator {

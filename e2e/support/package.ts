@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { runNpm as npm } from '../../scripts/setup/run.ts';
+import { runNpm as npm } from '#scripts/setup/run.ts';
 
 const packedSchema = v.object({
   filename: v.string(),

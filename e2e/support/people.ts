@@ -1,7 +1,7 @@
-import { runConclave } from '../../scripts/service/process.ts';
-import type { Role } from '../../src/domain/session/access/roles';
-import type { TestService } from './service';
-import { signIn } from './service-client';
+import { runConclave } from '#scripts/service/process.ts';
+import type { Role } from '#domain/session/access/roles.ts';
+import type { TestService } from './service.ts';
+import { signIn } from './service-client.ts';
 
 type Running = Pick<TestService, 'url' | 'stateFolder'>;
 

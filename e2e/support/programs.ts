@@ -1,8 +1,8 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
-import { afterServices } from './service';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { afterServices } from './service.ts';
 
 /** Resolves with what it prints, and rejects with its errors. */
 export async function outputOf(program: string, ...args: readonly string[]): Promise<string> {

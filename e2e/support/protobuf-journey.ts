@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test';
 import type { NatsConnection } from 'nats.ws';
-import { retryingPublishOptions } from '../../src/testing/new-stream';
-import { protoNames, sampleMessages, samplePath } from '../../src/testing/protobuf/samples';
-import { goTo } from './console';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { protoNames, sampleMessages, samplePath } from '#testing/protobuf/samples.ts';
+import { goTo } from './console.ts';
 
 const order = sampleMessages[0]!;
 

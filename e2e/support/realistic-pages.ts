@@ -1,5 +1,5 @@
-import { realisticServers, shardName } from '../../scripts/demo/realistic.ts';
-import { mainPages } from './main-pages';
+import { realisticServers, shardName } from '#scripts/demo/realistic.ts';
+import { mainPages } from './main-pages.ts';
 
 const stream = `streams/%24G/${shardName('ORDER_FULFILLMENT', 0)}`;
 const row = '[data-row]';

@@ -1,17 +1,12 @@
 import { ExtData } from '@msgpack/msgpack';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import type { TopicName } from '../../src/contract/contract';
-import type { JobRequest, JobUpdate } from '../../src/domain/account/client-queries';
-import type { CommandKind, Outcome } from '../../src/domain/actions/commands/command';
-import { roles, type Rights } from '../../src/domain/session/access/roles';
-import { Codec, extension } from '../../src/engine/codec';
-import {
-  documentedKinds,
-  documentedOperations,
-  manualAllows,
-  type DocumentedOperation,
-} from '../../src/testing/role-table';
-import { attempts, attemptWatch, refusalText, restoreIn, type Targets, type Visitor } from './operations';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { TopicName } from '#contract/contract.ts';
+import type { JobRequest, JobUpdate } from '#domain/account/client-queries.ts';
+import type { CommandKind, Outcome } from '#domain/actions/commands/command.ts';
+import { roles, type Rights } from '#domain/session/access/roles.ts';
+import { Codec, extension } from '#engine/codec.ts';
+import { documentedKinds, documentedOperations, manualAllows, type DocumentedOperation } from '#testing/role-table.ts';
+import { attempts, attemptWatch, refusalText, restoreIn, type Targets, type Visitor } from './operations.ts';
 
 /** Asks for every operation and every kind of action and job, and says what the manual promises for each. */
 

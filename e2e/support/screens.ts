@@ -1,4 +1,4 @@
-import { mainPages } from './main-pages';
+import { mainPages } from './main-pages.ts';
 
 const testId = (id: string) => `[data-testid="${id}"]`;
 const orders = 'streams/ORDERS/ORDERS';

@@ -1,12 +1,12 @@
-import { servePages } from '../../scripts/serve/page-server.ts';
-import { demoBuild, productionBuild } from '../../scripts/setup/build.ts';
-import type { ScriptedCluster } from '../../src/testing/scripted-server/cluster';
+import { servePages } from '#scripts/serve/page-server.ts';
+import { demoBuild, productionBuild } from '#scripts/setup/build.ts';
+import type { ScriptedCluster } from '#testing/scripted-server/cluster.ts';
 import {
   startScriptedServer,
   type ScriptedServer,
   type ScriptedServerOptions,
-} from '../../src/testing/scripted-server/scripted-server';
-import type { Demo } from './console';
+} from '#testing/scripted-server/scripted-server.ts';
+import type { Demo } from './console.ts';
 
 /** The built console with a simulated cluster, for responses and cluster sizes that real servers cannot provide here. */
 export interface ScriptedWorld extends Demo {

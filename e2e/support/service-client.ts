@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { request, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { WebSocket } from 'ws';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import type { OpName } from '../../src/contract/contract';
-import { Codec } from '../../src/engine/codec';
-import type { FromEngine } from '../../src/engine/protocol';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { OpName } from '#contract/contract.ts';
+import { Codec } from '#engine/codec.ts';
+import type { FromEngine } from '#engine/protocol.ts';
 
 /** A client of the service that, unlike a browser, sends exactly the headers that a test gives it. */
 

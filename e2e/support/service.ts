@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Login } from '../../scripts/cluster/accounts.ts';
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
-import { serveCluster, type ServedStreaming } from '../../scripts/service/for-cluster.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
+import type { Login } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { serveCluster, type ServedStreaming } from '#scripts/service/for-cluster.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
 
 export interface TestServiceOptions {
   readonly urls: readonly string[];

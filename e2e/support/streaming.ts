@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { pageAccess, pageAddress, serviceAccess } from '../../scripts/streaming/access.ts';
-import type { StreamingServers } from '../../scripts/streaming/system.ts';
-import { openDemo, waitForOverview } from './console';
-import { sharedService, type TestService } from './service';
-import { startWorld, type World, type WorldOptions } from './world';
+import { pageAccess, pageAddress, serviceAccess } from '#scripts/streaming/access.ts';
+import type { StreamingServers } from '#scripts/streaming/system.ts';
+import { openDemo, waitForOverview } from './console.ts';
+import { sharedService, type TestService } from './service.ts';
+import { startWorld, type World, type WorldOptions } from './world.ts';
 
 export type ConsoleMode = 'page' | 'service';
 

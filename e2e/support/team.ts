@@ -1,13 +1,13 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
-import { launchService, runConclave, type ServiceProcess } from '../../scripts/service/process.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
-import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import { scriptedLogin } from './scripted';
-import { test as base } from './test';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { launchService, runConclave, type ServiceProcess } from '#scripts/service/process.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { scriptedLogin } from './scripted.ts';
+import { test as base } from './test.ts';
 
 export const password = 'correct horse battery';
 

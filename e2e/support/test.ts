@@ -1,7 +1,7 @@
 import { test as base } from '@playwright/test';
-import { releaseLogs } from '../../scripts/cluster/kept-logs.ts';
+import { releaseLogs } from '#scripts/cluster/kept-logs.ts';
 import { cpuSeconds } from '../../scripts/test/cpu-time.ts';
-import { stopServices } from './service';
+import { stopServices } from './service.ts';
 
 export { expect } from '@playwright/test';
 

@@ -1,7 +1,7 @@
-import { demoAccounts } from '../../scripts/cluster/accounts.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { createStream } from '../../src/testing/account-api';
-import { startWorld } from './world';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { startWorld } from './world.ts';
 
 const { logins } = demoAccounts('2.11.0');
 const users = ({ user, password }: typeof logins.app) => `users: [{ user: ${user}, password: "${password}" }]`;

@@ -1,25 +1,25 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { demoAccounts, type Login } from '../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../scripts/nats-server/lines.ts';
-import { serveCluster } from '../../scripts/service/for-cluster.ts';
-import { demoBuild } from '../../scripts/setup/build.ts';
-import type { ObjectList } from '../../src/domain/buckets/buckets';
-import type { FetchResult } from '../../src/domain/account/consume';
-import type { Plan } from '../../src/domain/actions/commands/command';
-import { accountId } from '../../src/domain/base/ids';
-import { hashToken, newToken } from '../../src/service/access/credentials';
-import { askAs, createStream } from '../../src/testing/account-api';
-import { retryingPublishOptions } from '../../src/testing/new-stream';
-import { bearer, issueToken, type WantedToken } from './frame-tokens';
-import { backUp, visit, type Targets, type Visitor } from './operations';
-import { clientUrl } from './service';
-import { openSocket } from './service-client';
+import { demoAccounts, type Login } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { serveCluster } from '#scripts/service/for-cluster.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import type { ObjectList } from '#domain/buckets/buckets.ts';
+import type { FetchResult } from '#domain/account/consume.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { hashToken, newToken } from '#service/access/credentials.ts';
+import { askAs, createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { bearer, issueToken, type WantedToken } from './frame-tokens.ts';
+import { backUp, visit, type Targets, type Visitor } from './operations.ts';
+import { clientUrl } from './service.ts';
+import { openSocket } from './service-client.ts';
 
 /** Three servers and a service, with two accounts whose every name and text carries a mark, apart from shared names. */
 

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, type Page } from '@playwright/test';
-import type { Login } from '../../scripts/cluster/accounts.ts';
+import type { Login } from '#scripts/cluster/accounts.ts';
 
 /** Runs in the page. The wall's state and its most important words, on one line. */
 function readWall(): string {

@@ -1,6 +1,6 @@
-import { wallAddress, type ChangedWall, type ListedWall } from '../../src/domain/session/access/walls';
-import type { TestService } from './service';
-import { ask, signIn } from './service-client';
+import { wallAddress, type ChangedWall, type ListedWall } from '#domain/session/access/walls.ts';
+import type { TestService } from './service.ts';
+import { ask, signIn } from './service-client.ts';
 
 type Service = Pick<TestService, 'url' | 'address'>;
 

@@ -1,16 +1,16 @@
-import type { Accounts } from '../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { fillDemo } from '../../scripts/fixture/fill.ts';
-import { realisticOptions } from '../../scripts/demo/realistic.ts';
-import { startTraffic } from '../../scripts/fixture/traffic.ts';
-import { pageCredentials } from '../../scripts/demo/users.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine, type Line } from '../../scripts/nats-server/lines.ts';
-import { servePages } from '../../scripts/serve/page-server.ts';
-import { demoBuild, productionBuild } from '../../scripts/setup/build.ts';
-import type { Demo } from './console';
-import { clientUrl } from './service';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { fillDemo } from '#scripts/fixture/fill.ts';
+import { realisticOptions } from '#scripts/demo/realistic.ts';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
+import { pageCredentials } from '#scripts/demo/users.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine, type Line } from '#scripts/nats-server/lines.ts';
+import { servePages } from '#scripts/serve/page-server.ts';
+import { demoBuild, productionBuild } from '#scripts/setup/build.ts';
+import type { Demo } from './console.ts';
+import { clientUrl } from './service.ts';
 
 export type { Cluster };
 

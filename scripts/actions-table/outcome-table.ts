@@ -1,4 +1,4 @@
-import { fullySupported, lines } from '../nats-server/lines.ts';
+import { fullySupported, lines } from '#scripts/nats-server/lines.ts';
 
 /** See src/testing/proofs.ts. */
 export interface Proof {

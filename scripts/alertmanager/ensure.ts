@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { buildWithGo } from '../setup/go.ts';
-import { cacheDirectory } from '../setup/run.ts';
+import { buildWithGo } from '#scripts/setup/go.ts';
+import { cacheDirectory } from '#scripts/setup/run.ts';
 
 const source = 'github.com/prometheus/alertmanager';
 /** Go alone builds this release. The module of 0.34 lacks the compiled web pages that it embeds. */

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { startGuardian } from '../cluster/guardian.ts';
-import { choosePort, releasePort } from '../cluster/ports.ts';
-import { identify } from '../cluster/process.ts';
-import { waitFor } from '../cluster/wait.ts';
+import { startGuardian } from '#scripts/cluster/guardian.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { identify } from '#scripts/cluster/process.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import { ensureAlertmanager } from './ensure.ts';
 
 export interface Alert {

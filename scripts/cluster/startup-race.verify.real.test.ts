@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ensureNatsServer } from '../nats-server/ensure.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { startCluster } from './cluster.ts';
 import { hasStartupRace } from './startup-race.ts';
 

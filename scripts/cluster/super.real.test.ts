@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { ensureNatsServer } from '../nats-server/ensure.ts';
-import { newestLine } from '../nats-server/lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 import { startCluster, type Cluster } from './cluster.ts';
 import { isRunning } from './process.ts';
 import { request } from './request.ts';

@@ -4,8 +4,8 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { headers, type NatsConnection, type Msg, type JsMsg, type Consumer } from 'nats.ws';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { ServerInfo } from '../cluster/server.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { ServerInfo } from '#scripts/cluster/server.ts';
 import { connectAs } from './client.ts';
 import { due, swells, tickMs } from './pace.ts';
 import type { Account, Watching } from './tables.ts';

@@ -1,4 +1,4 @@
-import { waitFor } from '../cluster/wait.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 
 /** What the client library throws. */
 export interface Refusal {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import type { ClientTls } from '../cluster/config.ts';
+import type { ClientTls } from '#scripts/cluster/config.ts';
 
 /** The client port of a server on 127.0.0.1, with as much of a WebSocket's interface as nats.ws uses. */
 export class ClientPortSocket {

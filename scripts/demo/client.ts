@@ -2,10 +2,10 @@
 import * as nats from 'nats.ws';
 import type { NatsConnection, ConnectionOptions } from 'nats.ws';
 import { WebSocket } from 'ws';
-import type { LoginName } from '../cluster/accounts.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { ServerInfo } from '../cluster/server.ts';
-import { within } from '../cluster/wait.ts';
+import type { LoginName } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { ServerInfo } from '#scripts/cluster/server.ts';
+import { within } from '#scripts/cluster/wait.ts';
 import { ClientPortSocket } from './client-port.ts';
 
 /**

@@ -6,8 +6,8 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
 import { join, relative } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Cluster } from '../cluster/cluster.ts';
-import { cacheDirectory } from '../setup/run.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { cacheDirectory } from '#scripts/setup/run.ts';
 import type { Action, Command } from './options.ts';
 
 /** The variable keeps a test's demo away from the developer's data. */

@@ -1,8 +1,8 @@
 import type { NatsConnection, JetStreamManager } from 'nats.ws';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { ServerInfo } from '../cluster/server.ts';
-import { isAtLeast } from '../cluster/version.ts';
-import { waitFor } from '../cluster/wait.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { ServerInfo } from '#scripts/cluster/server.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import { askUntilAnswered } from './ask.ts';
 import { connectAs } from './client.ts';
 import type { DemoStream, Assets, Buckets } from './tables.ts';

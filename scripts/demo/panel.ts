@@ -1,5 +1,5 @@
 /** What the demo's panel is told, and what it may ask for. */
-import type { ServerInfo } from '../cluster/server.ts';
+import type { ServerInfo } from '#scripts/cluster/server.ts';
 import { faultStates, type Faults } from './faults/faults.ts';
 import { faultNames, type Command } from './options.ts';
 

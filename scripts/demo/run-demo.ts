@@ -1,8 +1,8 @@
 /** What `npm start` and `npm run example:embed` share. Imports no package, because it installs them. */
-import { demoAccounts } from '../cluster/accounts.ts';
-import { ensureNatsServer } from '../nats-server/ensure.ts';
-import { demoBuild, ensureBuild } from '../setup/build.ts';
-import { ensureDependencies } from '../setup/dependencies.ts';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { demoBuild, ensureBuild } from '#scripts/setup/build.ts';
+import { ensureDependencies } from '#scripts/setup/dependencies.ts';
 
 /** Cleanup steps, run in this order when the demo ends. */
 const undo: (() => unknown)[] = [];

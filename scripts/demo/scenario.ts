@@ -1,5 +1,5 @@
 /** What each demo puts on its cluster. It imports packages, so it is loaded after they are installed. */
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { startApplications } from './applications.ts';
 import { createAssets, type Filled } from './create-assets.ts';
 import { edgeWorkload } from './edge-assets.ts';

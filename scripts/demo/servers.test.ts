@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { oneCluster, superCluster, type Topology } from '../cluster/topology.ts';
+import { oneCluster, superCluster, type Topology } from '#scripts/cluster/topology.ts';
 import { describeServers } from './servers.ts';
 
 const described = ({ names, placeOf }: Topology) =>

@@ -1,4 +1,4 @@
-import type { ServerInfo } from '../cluster/server.ts';
+import type { ServerInfo } from '#scripts/cluster/server.ts';
 
 /** @returns such as `n1 to n5 in C1` */
 export function describeServers(servers: readonly ServerInfo[]): string {

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import type { Cluster } from '../cluster/cluster.ts';
-import { serveCluster, type ClusterService, type ServedStreaming } from '../service/for-cluster.ts';
-import { demoBuild, ensureBuild, serviceBuild } from '../setup/build.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { serveCluster, type ClusterService, type ServedStreaming } from '#scripts/service/for-cluster.ts';
+import { demoBuild, ensureBuild, serviceBuild } from '#scripts/setup/build.ts';
 import { demoConfig } from './config.ts';
 import { accountUsersOf, membersOf } from './users.ts';
 

@@ -1,5 +1,5 @@
-import { closeClient, connectClient, subscribe, type Stan } from '../streaming/connection.ts';
-import type { StreamingServers } from '../streaming/system.ts';
+import { closeClient, connectClient, subscribe, type Stan } from '#scripts/streaming/connection.ts';
+import type { StreamingServers } from '#scripts/streaming/system.ts';
 import { eventOf, type DemoSystem } from './streaming-assets.ts';
 
 export interface RunningSystem {

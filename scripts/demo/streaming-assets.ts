@@ -1,8 +1,8 @@
 /** The NATS Streaming systems of `npm start -- --legacy`. No channel is a subject of the demo's streams. */
 
-import type { ServerPorts } from '../cluster/ports.ts';
-import type { StoreLimits } from '../streaming/config.ts';
-import type { DurableName } from '../streaming/fill.ts';
+import type { ServerPorts } from '#scripts/cluster/ports.ts';
+import type { StoreLimits } from '#scripts/streaming/config.ts';
+import type { DurableName } from '#scripts/streaming/fill.ts';
 
 export interface DemoChannel {
   name: string;

@@ -1,8 +1,8 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { endLeftOvers } from '../cluster/guardian.ts';
-import { within } from '../cluster/wait.ts';
-import { leaveDurable, publishMany } from '../streaming/fill.ts';
-import { startStreamingGroup, startStreamingPartitions, type StreamingServers } from '../streaming/system.ts';
+import { endLeftOvers } from '#scripts/cluster/guardian.ts';
+import { within } from '#scripts/cluster/wait.ts';
+import { leaveDurable, publishMany } from '#scripts/streaming/fill.ts';
+import { startStreamingGroup, startStreamingPartitions, type StreamingServers } from '#scripts/streaming/system.ts';
 import { alignColumns } from './control.ts';
 import type { Action } from './options.ts';
 import { startStreamingApps, type RunningSystem } from './streaming-apps.ts';

@@ -1,5 +1,5 @@
 /** The applications for traffic that is given as a table of subjects and rates. */
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { publishJson, type Application, type Job } from './applications.ts';
 import { newId } from './random.ts';
 import type { Traffic, Sites, Publishing } from './tables.ts';

@@ -1,5 +1,5 @@
-import { usesImports } from '../cluster/accounts.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { usesImports } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
 
 /** The servers to sign in at. A leaf node does not import the accounts' API, see `demoAccounts`. */
 export const membersOf = ({ servers }: Cluster) => servers.filter((server) => server.kind === 'member');

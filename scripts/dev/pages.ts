@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { demoPaths, demoRequests, type Demo } from '../serve/demo-requests.ts';
+import { demoPaths, demoRequests, type Demo } from '#scripts/serve/demo-requests.ts';
 import { serveSource } from './vite-server.ts';
 
 /** The demo's page from its source. It has no security policy, because hot reload needs inline scripts. */
@@ -9,7 +9,7 @@ export async function servePages({
 }: {
   port: number;
   demo: Demo;
-}): ReturnType<typeof import('../serve/page-server.ts').servePages> {
+}): ReturnType<typeof import('#scripts/serve/page-server.ts').servePages> {
   const answerDemo = demoRequests(demo);
   let config: object | undefined;
   const plugin: Plugin = {

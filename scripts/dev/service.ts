@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
-import { choosePort } from '../cluster/ports.ts';
-import type { ServiceProgram } from '../demo/service.ts';
-import { buildName } from '../setup/build.ts';
-import { root } from '../setup/run.ts';
+import { choosePort } from '#scripts/cluster/ports.ts';
+import type { ServiceProgram } from '#scripts/demo/service.ts';
+import { buildName } from '#scripts/setup/build.ts';
+import { root } from '#scripts/setup/run.ts';
 import { serveSource } from './vite-server.ts';
 
 /** Every path but the documents, their scripts and icons, and Vite's own. */

@@ -1,6 +1,6 @@
 import { createLogger, createServer, type Plugin, type ProxyOptions } from 'vite';
-import { choosePort } from '../cluster/ports.ts';
-import { cacheDirectory, root } from '../setup/run.ts';
+import { choosePort } from '#scripts/cluster/ports.ts';
+import { cacheDirectory, root } from '#scripts/setup/run.ts';
 
 /** Serves the console's source with hot reload, on 127.0.0.1. */
 export async function serveSource({

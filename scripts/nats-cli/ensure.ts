@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
-import { natsToolVersion } from '../nats-server/lines.ts';
-import { buildWithGo } from '../setup/go.ts';
-import { cacheDirectory, programFile, run } from '../setup/run.ts';
+import { natsToolVersion } from '#scripts/nats-server/lines.ts';
+import { buildWithGo } from '#scripts/setup/go.ts';
+import { cacheDirectory, programFile, run } from '#scripts/setup/run.ts';
 
 const cache = `${cacheDirectory}/nats-cli`;
 const module_ = 'github.com/nats-io/natscli';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { run } from '../setup/run.ts';
+import { run } from '#scripts/setup/run.ts';
 import { machineArchives } from './apt-sources.ts';
 import type { DebianPin } from './lines.ts';
 

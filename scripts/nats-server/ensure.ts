@@ -10,8 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { delimiter } from 'node:path';
-import { cacheDirectory, programFile, run } from '../setup/run.ts';
-import { isAtLeast } from '../cluster/version.ts';
+import { cacheDirectory, programFile, run } from '#scripts/setup/run.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
 import { fromDebian, hasHash } from './debian.ts';
 import { lines, type Line, type ReleasePin } from './lines.ts';
 

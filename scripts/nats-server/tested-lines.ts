@@ -1,4 +1,4 @@
-import { size } from '../test/sizes.ts';
+import { size } from '#scripts/test/sizes.ts';
 import { ensureNatsServer } from './ensure.ts';
 import { lines, newestLine, type Line } from './lines.ts';
 

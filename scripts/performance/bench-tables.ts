@@ -1,5 +1,5 @@
 /** The tables of `docs/reference/performance.md` whose results `npm run bench` measures. */
-import { newestLine } from '../nats-server/lines.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 import { figure, limit, summary, summaryHead, worst, type Cell, type Tables } from './cells.ts';
 
 const tasks = (names: string) => new RegExp(`^task time, 20,000 consumers: (${names})$`);

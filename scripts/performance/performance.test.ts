@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { root } from '../setup/run.ts';
+import { root } from '#scripts/setup/run.ts';
 import { figure, summary, summaryHead } from './cells.ts';
 import { knownMisses } from './known-misses.ts';
 import { marked, tables, withResults } from './manual.ts';

@@ -1,7 +1,7 @@
 /** What the benchmarks and the parts of `verify` have measured on this machine. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { cacheDirectory } from '../setup/run.ts';
+import { cacheDirectory } from '#scripts/setup/run.ts';
 
 export const statistics = ['median', 'p95', 'p99', 'max'] as const;
 

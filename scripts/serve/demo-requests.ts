@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { end } from '../../src/service/http/respond.ts';
+import { end } from '#service/http/respond.ts';
 
 export interface Demo {
   /** New at each start; the printed URL carries it in its fragment, which no browser sends. */

@@ -1,11 +1,11 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
-import { embedSetting } from '../../src/domain/session/installation/embed-setting.ts';
-import { streamingOrigins, streamingSetting } from '../../src/domain/session/installation/streaming-setting.ts';
-import { securityHeaders } from '../../src/service/http/headers.ts';
-import { end, targetOf } from '../../src/service/http/respond.ts';
-import { readBuild, sendFile } from '../../src/service/http/static-files.ts';
+import { embedSetting } from '#domain/session/installation/embed-setting.ts';
+import { streamingOrigins, streamingSetting } from '#domain/session/installation/streaming-setting.ts';
+import { securityHeaders } from '#service/http/headers.ts';
+import { end, targetOf } from '#service/http/respond.ts';
+import { readBuild, sendFile } from '#service/http/static-files.ts';
 import { demoPaths, demoRequests, type Demo } from './demo-requests.ts';
 
 export interface PageServerOptions {

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StreamingAddress } from '../../src/domain/session/installation/streaming-address';
-import type { Login } from '../cluster/accounts.ts';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import type { Login } from '#scripts/cluster/accounts.ts';
 import { launchService, type ServiceProcess } from './process.ts';
 
 export type ServedStreaming = StreamingAddress & { login: Login };

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { serviceProgram } from '../setup/build.ts';
+import { serviceProgram } from '#scripts/setup/build.ts';
 
 export interface ServiceProcess {
   pid: number;

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { hasHash } from '../nats-server/debian.ts';
+import { hasHash } from '#scripts/nats-server/debian.ts';
 import { installFromConda } from './conda.ts';
 import { cacheDirectory, run } from './run.ts';
 

@@ -1,6 +1,6 @@
 /** How each mode of the console is told about running streaming servers. */
 
-import type { ServedStreaming } from '../service/for-cluster.ts';
+import type { ServedStreaming } from '#scripts/service/for-cluster.ts';
 import type { StreamingServers } from './system.ts';
 
 /** The entry for `streaming` in `config.json`. */

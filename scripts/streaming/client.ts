@@ -1,7 +1,7 @@
 /** The applications of a NATS Streaming system in tests, on the official client. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Message } from 'node-nats-streaming';
-import { waitFor } from '../cluster/wait.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import { closeClient, connectClient, publishOne, subscribe, withClient, type Reachable } from './connection.ts';
 import type { DurableName } from './fill.ts';
 

@@ -1,4 +1,4 @@
-import type { ServerPorts } from '../cluster/ports.ts';
+import type { ServerPorts } from '#scripts/cluster/ports.ts';
 import type { StreamingServer } from './server.ts';
 
 /** As in the server's configuration; 0 means unlimited. */

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import stan from 'node-nats-streaming';
 import type { Stan, StanOptions, Message } from 'node-nats-streaming';
-import { waitFor, within } from '../cluster/wait.ts';
+import { waitFor, within } from '#scripts/cluster/wait.ts';
 import type { StreamingServers } from './system.ts';
 
 export type Reachable = Pick<StreamingServers, 'clusterId' | 'servers' | 'user' | 'password' | 'natsUrl'> & {

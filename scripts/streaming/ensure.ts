@@ -1,5 +1,5 @@
-import { buildWithGo } from '../setup/go.ts';
-import { cacheDirectory, run } from '../setup/run.ts';
+import { buildWithGo } from '#scripts/setup/go.ts';
+import { cacheDirectory, run } from '#scripts/setup/run.ts';
 
 const lastVersion = '0.25.6';
 

@@ -1,5 +1,5 @@
 /** Fills a NATS Streaming system, through the official client. */
-import { waitFor } from '../cluster/wait.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import { publishOne, subscribe, withClient, type Reachable } from './connection.ts';
 
 export interface DurableName {

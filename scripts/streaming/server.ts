@@ -1,5 +1,5 @@
-import type { ServerPorts } from '../cluster/ports.ts';
-import { ServerProcess, type ProcessState } from '../cluster/server-process.ts';
+import type { ServerPorts } from '#scripts/cluster/ports.ts';
+import { ServerProcess, type ProcessState } from '#scripts/cluster/server-process.ts';
 
 export interface StreamingRole {
   /** Folder of its file store. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { readProcess } from '../cluster/process.ts';
+import { readProcess } from '#scripts/cluster/process.ts';
 import { keepDurableOnline, readChannel, startPublisher } from './client.ts';
 import { leaveDurable, publishMany } from './fill.ts';
 import { ensureStreamingServer } from './ensure.ts';

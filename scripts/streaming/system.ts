@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { makeTemporaryFolder } from '../cluster/folder.ts';
-import { endLeftOvers, startGuardian } from '../cluster/guardian.ts';
-import { choosePorts, countedUp, releasePort } from '../cluster/ports.ts';
-import { stateFile, writeState } from '../cluster/state.ts';
-import { waitFor } from '../cluster/wait.ts';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { endLeftOvers, startGuardian } from '#scripts/cluster/guardian.ts';
+import { choosePorts, countedUp, releasePort } from '#scripts/cluster/ports.ts';
+import { stateFile, writeState } from '#scripts/cluster/state.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import { streamingConfig, type StreamingOptions } from './config.ts';
 import { StreamingServer, type StreamingRole } from './server.ts';
 

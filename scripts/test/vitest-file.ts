@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, vi, type RunnerTask } from 'vitest';
-import { releaseLogs } from '../cluster/kept-logs.ts';
+import { releaseLogs } from '#scripts/cluster/kept-logs.ts';
 import { cpuSeconds } from './cpu-time.ts';
 
 const before = cpuSeconds();

@@ -1,9 +1,9 @@
 import type { ComponentType, ReactNode } from 'react';
-import { useMoreAccessHref } from '../state/sign-in/use-more-access';
-import { useTenant } from '../state/sign-in/use-tenant';
-import { EmptyState } from '../ui/empty-state';
-import { useTranslation } from '../ui/translate';
-import { MoreAccessLink } from '../widgets/coverage';
+import { useMoreAccessHref } from '#state/sign-in/use-more-access.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { MoreAccessLink } from '#widgets/coverage.tsx';
 
 /** The route of a screen that has nothing to show of one account. `isForAccount`: it has, except to a tenant of a provider. */
 export function aboutCluster(Screen: ComponentType, { isForAccount = false } = {}): () => ReactNode {

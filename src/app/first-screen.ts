@@ -1,9 +1,9 @@
-import type { TopicName } from '../contract/contract';
-import type { DurationMs } from '../domain/base/time';
-import type { EngineClient } from '../state/engine/engine-client';
-import { paths } from '../text/paths';
-import { OverviewPage, StreamsPage } from './screens';
-import { parseRoute } from './shell/route-info';
+import type { TopicName } from '#contract/contract.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { paths } from '#text/paths.ts';
+import { OverviewPage, StreamsPage } from './screens.tsx';
+import { parseRoute } from './shell/route-info.ts';
 
 /** The screens that a page most often opens on, and the rows that each shows first. */
 const firstScreens = {

@@ -1,7 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { useCluster } from '../state/cluster/use-rows';
-import { useEngineState } from '../state/engine/use-engine-state';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
 
 /**
  * Shows the connect screen until the user has signed in, without changing the URL. If the connection is lost, the last

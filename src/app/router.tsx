@@ -9,7 +9,7 @@ import {
   type RouterHistory,
 } from '@tanstack/react-router';
 import { createElement, useEffect, type ComponentProps, type ComponentType, type ReactNode } from 'react';
-import { bucketStream } from '../domain/base/bucket-names';
+import { bucketStream } from '#domain/base/bucket-names.ts';
 import {
   accountId,
   consumerKey,
@@ -20,21 +20,21 @@ import {
   streamName,
   streamPlace,
   type StreamKey,
-} from '../domain/base/ids';
-import { useCluster } from '../state/cluster/use-rows';
-import { trust } from '../state/engine/trust';
-import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '../state/flows';
-import { useTenant } from '../state/sign-in/use-tenant';
-import { useOffersStreaming } from '../state/stored/streaming-systems';
-import { paths, streamTabs } from '../text/paths';
-import { EmptyState } from '../ui/empty-state';
-import { useTranslation } from '../ui/translate';
-import { describeLack } from '../widgets/lack-text';
-import { aboutCluster } from './about-cluster';
-import * as pages from './screens';
-import { ClusterNames } from './shell/cluster-names';
-import { InItsDomain } from './shell/in-its-domain';
-import { WithGuide } from './shell/with-guide';
+} from '#domain/base/ids.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { trust } from '#state/engine/trust.ts';
+import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '#state/flows.tsx';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { useOffersStreaming } from '#state/stored/streaming-systems.ts';
+import { paths, streamTabs } from '#text/paths.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeLack } from '#widgets/lack-text.ts';
+import { aboutCluster } from './about-cluster.tsx';
+import * as pages from './screens.tsx';
+import { ClusterNames } from './shell/cluster-names.tsx';
+import { InItsDomain } from './shell/in-its-domain.tsx';
+import { WithGuide } from './shell/with-guide.tsx';
 
 /**
  * All three documents share these routes. Search parameters stay plain strings so that URLs can be written by hand;

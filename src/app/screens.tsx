@@ -1,31 +1,33 @@
 import { lazy, useState, type PropsWithChildren, type ReactNode } from 'react';
-import { loadPageMessages, loadStreamingMessages } from './i18n/start';
+import { loadPageMessages, loadStreamingMessages } from './i18n/start.ts';
 
-export const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
-export const AccountPage = screen(async () => (await import('../pages/accounts/account-page')).AccountPage);
-export const AccountsPage = screen(async () => (await import('../pages/accounts/accounts-page')).AccountsPage);
-export const ClientsPage = screen(async () => (await import('../pages/clients/clients-page')).ClientsPage);
-export const ActivityPage = screen(async () => (await import('../pages/activity/activity-page')).ActivityPage);
-export const OverviewPage = screen(async () => (await import('../pages/overview/overview-page')).OverviewPage);
-export const MetaPage = screen(async () => (await import('../pages/meta/meta-page')).MetaPage);
-export const ServersPage = screen(async () => (await import('../pages/servers/servers-page')).ServersPage);
-export const ServerPage = screen(async () => (await import('../pages/servers/server-page')).ServerPage);
-export const PlacementPage = screen(async () => (await import('../pages/placement/placement-page')).PlacementPage);
-export const TopologyPage = screen(async () => (await import('../pages/topology/topology-page')).TopologyPage);
+export const AccessPage = screen(async () => (await import('#pages/access/access-page.tsx')).AccessPage);
+export const AccountPage = screen(async () => (await import('#pages/accounts/account-page.tsx')).AccountPage);
+export const AccountsPage = screen(async () => (await import('#pages/accounts/accounts-page.tsx')).AccountsPage);
+export const ClientsPage = screen(async () => (await import('#pages/clients/clients-page.tsx')).ClientsPage);
+export const ActivityPage = screen(async () => (await import('#pages/activity/activity-page.tsx')).ActivityPage);
+export const OverviewPage = screen(async () => (await import('#pages/overview/overview-page.tsx')).OverviewPage);
+export const MetaPage = screen(async () => (await import('#pages/meta/meta-page.tsx')).MetaPage);
+export const ServersPage = screen(async () => (await import('#pages/servers/servers-page.tsx')).ServersPage);
+export const ServerPage = screen(async () => (await import('#pages/servers/server-page.tsx')).ServerPage);
+export const PlacementPage = screen(async () => (await import('#pages/placement/placement-page.tsx')).PlacementPage);
+export const TopologyPage = screen(async () => (await import('#pages/topology/topology-page.tsx')).TopologyPage);
 export const FailureImpactPage = screen(
-  async () => (await import('../pages/failure-impact/failure-impact-page')).FailureImpactPage,
+  async () => (await import('#pages/failure-impact/failure-impact-page.tsx')).FailureImpactPage,
 );
-export const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
-export const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
-export const BucketsPage = screen(async () => (await import('../pages/buckets/buckets-page')).BucketsPage);
-export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
-export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
-export const FailuresPage = screen(async () => (await import('../pages/streams/failures/failures-page')).FailuresPage);
-export const ExpectedPage = screen(async () => (await import('../pages/expected/expected-page')).ExpectedPage);
-export const ReportPage = screen(async () => (await import('../pages/report/report-page')).ReportPage);
-export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
+export const LagPage = screen(async () => (await import('#pages/lag/lag-page.tsx')).LagPage);
+export const StreamsPage = screen(async () => (await import('#pages/streams/streams-page.tsx')).StreamsPage);
+export const BucketsPage = screen(async () => (await import('#pages/buckets/buckets-page.tsx')).BucketsPage);
+export const ConsumerPage = screen(async () => (await import('#pages/streams/consumer-page.tsx')).ConsumerPage);
+export const ConsumersPage = screen(async () => (await import('#pages/consumers/consumers-page.tsx')).ConsumersPage);
+export const FailuresPage = screen(
+  async () => (await import('#pages/streams/failures/failures-page.tsx')).FailuresPage,
+);
+export const ExpectedPage = screen(async () => (await import('#pages/expected/expected-page.tsx')).ExpectedPage);
+export const ReportPage = screen(async () => (await import('#pages/report/report-page.tsx')).ReportPage);
+export const StreamPage = screen(async () => (await import('#pages/streams/stream-page.tsx')).StreamPage);
 export const StreamingPage = screen(async () => {
-  const [page] = await Promise.all([import('../pages/streaming/streaming-page'), loadStreamingMessages()]);
+  const [page] = await Promise.all([import('#pages/streaming/streaming-page.tsx'), loadStreamingMessages()]);
   return page.StreamingPage;
 });
 

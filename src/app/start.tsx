@@ -1,22 +1,22 @@
-import '../ui/styles/index.css';
+import '#ui/styles/index.css';
 import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { invariant } from '../lib/invariant';
-import type { WantedUser } from '../pages/connect/connect-page';
-import { EngineClient } from '../state/engine/engine-client';
-import { EngineProvider } from '../state/engine/engine-context';
-import { engineHome } from '../state/engine/engine-home';
-import { workerSpawner } from '../state/engine/spawn-worker';
-import { readInstallation } from '../state/installation';
-import { keepFocus } from '../ui/keep-focus';
-import { Connect, loadDemo } from './connect';
-import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen';
-import { Gate } from './gate';
-import { preferredLanguage } from './i18n/language';
-import { showLanguage, startI18n } from './i18n/start';
-import { makeRouter } from './router';
-import { LeaveGuard } from './shell/leave-guard';
+import { invariant } from '#lib/invariant.ts';
+import type { WantedUser } from '#pages/connect/connect-page.tsx';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { engineHome } from '#state/engine/engine-home.ts';
+import { workerSpawner } from '#state/engine/spawn-worker.ts';
+import { readInstallation } from '#state/installation.ts';
+import { keepFocus } from '#ui/keep-focus.ts';
+import { Connect, loadDemo } from './connect.tsx';
+import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen.ts';
+import { Gate } from './gate.tsx';
+import { preferredLanguage } from './i18n/language.ts';
+import { showLanguage, startI18n } from './i18n/start.ts';
+import { makeRouter } from './router.tsx';
+import { LeaveGuard } from './shell/leave-guard.tsx';
 
 declare const __BUILD__: string;
 
@@ -61,7 +61,7 @@ interface PreparedEngine {
 
 /** There is no sign-in to wait for, so the first screen and its rows are loaded with the page. */
 async function withService(messages: Promise<unknown>): Promise<PreparedEngine> {
-  const [service, topics] = await Promise.all([import('./service/start'), loadFirstScreen(), messages]);
+  const [service, topics] = await Promise.all([import('./service/start.tsx'), loadFirstScreen(), messages]);
   return {
     connect: service.prepareForService(),
     async open(reroute) {

@@ -2,27 +2,27 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { assemble } from '../domain/cluster/assembly/assemble';
-import { emptyFacts } from '../domain/cluster/facts/facts';
-import { observe } from '../domain/cluster/facts/observe';
-import { emptyInventory } from '../domain/cluster/inventory/inventory';
-import type { Observation } from '../domain/replies/observation';
-import { fakeClock } from '../testing/fakes/fake-clock';
-import { fakeTransport, type ReplyFilter } from '../testing/fakes/fake-transport';
-import { replay } from '../testing/replay-recording';
-import { electMetaLeader, electStreamLeader } from '../testing/scripted-server/answer';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { fakeTransport, type ReplyFilter } from '#testing/fakes/fake-transport.ts';
+import { replay } from '#testing/replay-recording.ts';
+import { electMetaLeader, electStreamLeader } from '#testing/scripted-server/answer.ts';
 import {
   addStream,
   generateCluster,
   nodeOf,
   type ClusterShape,
   type ScriptedCluster,
-} from '../testing/scripted-server/cluster';
-import { serverInfo, statsz } from '../testing/scripted-server/replies';
-import { Collector } from './collector';
-import { IntakeRecording } from './intake/recording';
-import { nothingShown } from './polls/stream-source';
+} from '#testing/scripted-server/cluster.ts';
+import { serverInfo, statsz } from '#testing/scripted-server/replies.ts';
+import { Collector } from './collector.ts';
+import { IntakeRecording } from './intake/recording.ts';
+import { nothingShown } from './polls/stream-source.ts';
 
 async function running(
   shape: Partial<ClusterShape> = {},

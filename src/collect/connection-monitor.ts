@@ -1,10 +1,10 @@
-import type { Clock } from '../domain/base/clock';
-import type { LocalMs } from '../domain/base/time';
-import type { ConnectionState } from '../domain/replies/observation';
-import type { Transport, Unsubscribe } from '../transport/transport';
-import type { Ingest } from './intake/ingest';
-import { newConnectionMs } from './rounds/periods';
-import type { RoundResult } from './rounds/round';
+import type { Clock } from '#domain/base/clock.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { Transport, Unsubscribe } from '#transport/transport.ts';
+import type { Ingest } from './intake/ingest.ts';
+import { newConnectionMs } from './rounds/periods.ts';
+import type { RoundResult } from './rounds/round.ts';
 
 /** Rounds without any reply before dialling another server. Ours is then frozen, or responds only to PING. */
 const maxEmptyRounds = 2;

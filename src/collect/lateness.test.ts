@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { serverName } from '../domain/base/ids';
-import { emptyFacts } from '../domain/cluster/facts/facts';
-import { isLate } from '../domain/cluster/model/presence';
-import type { Observation } from '../domain/replies/observation';
-import { at } from '../testing/builders';
-import { fakeClock } from '../testing/fakes/fake-clock';
-import { slowTransport } from '../testing/fakes/slow-link';
-import { Replay } from '../testing/replay';
-import { generateCluster, nodeOf } from '../testing/scripted-server/cluster';
-import { Collector } from './collector';
-import { IntakeRecording } from './intake/recording';
+import { serverName } from '#domain/base/ids.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { isLate } from '#domain/cluster/model/presence.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { at } from '#testing/builders.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { slowTransport } from '#testing/fakes/slow-link.ts';
+import { Replay } from '#testing/replay.ts';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { Collector } from './collector.ts';
+import { IntakeRecording } from './intake/recording.ts';
 
 async function watching(roundTrips: Record<string, number> = {}) {
   const clock = fakeClock(at(0));

@@ -1,29 +1,29 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../scripts/nats-server/lines.ts';
-import type { Command, Plan } from '../domain/actions/commands/command';
-import { isTransientRefusal } from '../domain/actions/commands/refusal';
-import { accountId, type AccountId } from '../domain/base/ids';
-import { routeOf, type AccountReachability } from '../domain/session/access/account-route';
-import type { Credentials } from '../domain/session/access/credentials';
-import { systemClock } from '../engine/system-clock';
+import { startCluster, type Cluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal } from '#domain/actions/commands/refusal.ts';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import { routeOf, type AccountReachability } from '#domain/session/access/account-route.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { systemClock } from '#engine/system-clock.ts';
 import {
   configuredAccounts,
   defaultAccountClosed,
   defaultAccountOnly,
   signedAccounts,
   type AccountSetup,
-} from '../testing/account-worlds';
-import { startTestPage, type TestPage } from '../testing/engine/test-page';
-import { connectTransport } from '../transport/connect';
-import { subject } from '../transport/subject';
-import type { Transport } from '../transport/transport';
-import { createCommands } from './create-commands';
+} from '#testing/account-worlds.ts';
+import { startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { connectTransport } from '#transport/connect.ts';
+import { subject } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
+import { createCommands } from './create-commands.ts';
 
 const anonymous: Credentials = { kind: 'anonymous' };
 

@@ -1,7 +1,7 @@
-import type { DurationMs } from '../domain/base/time';
-import { subject } from '../transport/subject';
-import type { Reply, Transport } from '../transport/transport';
-import { userInfoReply } from '../wire/user-info';
+import type { DurationMs } from '#domain/base/time.ts';
+import { subject } from '#transport/subject.ts';
+import type { Reply, Transport } from '#transport/transport.ts';
+import { userInfoReply } from '#wire/user-info.ts';
 
 /** How long a hub has to respond through its leaf node (ms). */
 const deadlineMs: DurationMs = 3000;

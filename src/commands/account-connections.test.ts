@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import type { UserPermissions } from '../domain/replies/servers';
-import { err, ok } from '../lib/result';
-import { commandSession, replyOf } from '../testing/command-session';
-import { subject } from '../transport/subject';
-import type { Transport } from '../transport/transport';
-import { createCommands } from './create-commands';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { UserPermissions } from '#domain/replies/servers.ts';
+import { err, ok } from '#lib/result.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { subject } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
+import { createCommands } from './create-commands.ts';
 
 const account = accountId('APP');
 const stream = streamKey(domainName(''), account, streamName('S'));

@@ -1,18 +1,18 @@
-import { isInboxRefused } from '../collect/access/identity';
-import { requestOwnUser } from '../collect/access/own-user';
-import type { ChangeRequest } from '../domain/actions/commands/command';
-import type { RefusalReason } from '../domain/actions/commands/refusal';
-import type { AccountId, ServerId } from '../domain/base/ids';
-import type { UserInfoReply, UserPermissions } from '../domain/replies/servers';
-import { isAccountApi, type AccountConnectionInfo } from '../domain/session/access/account-route';
-import type { OpError } from '../domain/session/access/errors';
-import type { AccountSignIn } from '../domain/session/access/identity';
-import { mayPublish } from '../domain/session/access/rights';
-import { err, ok, type Result } from '../lib/result';
-import { subject } from '../transport/subject';
-import type { ChangeOptions, GatherOptions, LinkProblem, Reply, Transport } from '../transport/transport';
-import { isDecision } from '../wire/ops/change';
-import type { CommandDeps } from './deps';
+import { isInboxRefused } from '#collect/access/identity.ts';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import type { ChangeRequest } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { AccountId, ServerId } from '#domain/base/ids.ts';
+import type { UserInfoReply, UserPermissions } from '#domain/replies/servers.ts';
+import { isAccountApi, type AccountConnectionInfo } from '#domain/session/access/account-route.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { AccountSignIn } from '#domain/session/access/identity.ts';
+import { mayPublish } from '#domain/session/access/rights.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject } from '#transport/subject.ts';
+import type { ChangeOptions, GatherOptions, LinkProblem, Reply, Transport } from '#transport/transport.ts';
+import { isDecision } from '#wire/ops/change.ts';
+import type { CommandDeps } from './deps.ts';
 
 /** After a response from a server that sees no leader, the actual leader has this long to respond (ms). */
 const awaitLeaderReply = { expect: ({ payload }: Reply) => isDecision(payload), quietMs: 500 };

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import { jsonText } from '../domain/config/schema/json-text';
-import type { Json } from '../domain/config/schema/write';
-import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '../testing/command-faults';
-import { commandSession, failing, replyOf } from '../testing/command-session';
-import { electMetaLeader } from '../testing/scripted-server/answer';
-import { addStream, type ScriptedConsumer } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { Json } from '#domain/config/schema/write.ts';
+import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '#testing/command-faults.ts';
+import { commandSession, failing, replyOf } from '#testing/command-session.ts';
+import { electMetaLeader } from '#testing/scripted-server/answer.ts';
+import { addStream, type ScriptedConsumer } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const account = accountId('APP');
 const domain = domainName('');

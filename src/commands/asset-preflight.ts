@@ -1,12 +1,12 @@
-import type { AccountQueryFailure } from '../domain/account/queries';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import {
   noPreflightResult,
   type AssetPreflight,
   type PreflightResult,
   type StreamContent,
-} from '../domain/actions/commands/preflight';
-import { peersOf } from '../domain/actions/preconditions/group';
-import type { Count } from '../domain/base/count';
+} from '#domain/actions/commands/preflight.ts';
+import { peersOf } from '#domain/actions/preconditions/group.ts';
+import type { Count } from '#domain/base/count.ts';
 import {
   consumerPlace,
   streamKey,
@@ -14,24 +14,24 @@ import {
   type ConsumerKey,
   type StreamAddress,
   type StreamKey,
-} from '../domain/base/ids';
-import { lowestVersion, versionsIn } from '../domain/base/version';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import { consumersOf } from '../domain/cluster/model/stream-consumers';
-import { placementContext } from '../domain/cluster/placement/constraints';
-import { compareConsumerConfig } from '../domain/config/consumer/compare-consumer';
-import { consumerConfig } from '../domain/config/consumer/fields';
-import { compareStreamConfig, type StreamEnvironment } from '../domain/config/stream/compare-stream';
-import { serverLimits } from '../domain/config/stream/context';
-import { existingStreams } from '../domain/config/stream/existing';
-import { readStreamConfig } from '../domain/config/stream/wire';
-import { consumerNamesPage } from '../wire/ops/consumer-info';
-import { headOf, messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
-import { matchingReply, streamInfoReply } from '../wire/ops/stream-info';
-import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
-import { requestConsumerInfo } from './account/consumer';
-import type { PipelineDeps } from './deps';
-import { requestMessage } from './messages/request-message';
+} from '#domain/base/ids.ts';
+import { lowestVersion, versionsIn } from '#domain/base/version.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import { compareConsumerConfig } from '#domain/config/consumer/compare-consumer.ts';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import { compareStreamConfig, type StreamEnvironment } from '#domain/config/stream/compare-stream.ts';
+import { serverLimits } from '#domain/config/stream/context.ts';
+import { existingStreams } from '#domain/config/stream/existing.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { consumerNamesPage } from '#wire/ops/consumer-info.ts';
+import { headOf, messageHeadReply, type SequencedMessageHead } from '#wire/ops/message-head.ts';
+import { matchingReply, streamInfoReply } from '#wire/ops/stream-info.ts';
+import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request.ts';
+import { requestConsumerInfo } from './account/consumer.ts';
+import type { PipelineDeps } from './deps.ts';
+import { requestMessage } from './messages/request-message.ts';
 
 /** Reads a stream, consumer or message and compares the requested change with it. No response yields `nothing`. */
 export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPreflight): Promise<PreflightResult> {

@@ -1,11 +1,11 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command } from '../domain/actions/commands/command';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
 import {
   accountId,
   consumerKey,
@@ -15,13 +15,13 @@ import {
   streamName,
   type ConsumerKey,
   type StreamKey,
-} from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import { jsonText } from '../domain/config/schema/json-text';
-import type { Json } from '../domain/config/schema/write';
-import { operate } from '../testing/engine/operate';
-import type { TestPage } from '../testing/engine/test-page';
-import { createCommands } from './create-commands';
+} from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { Json } from '#domain/config/schema/write.ts';
+import { operate } from '#testing/engine/operate.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { createCommands } from './create-commands.ts';
 
 const account = accountId('APP');
 const domain = domainName('');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName } from '../domain/base/ids';
-import { Audit } from '../engine/modules/audit/audit';
-import { memoryAuditStore, type AuditStore } from '../engine/storage/audit-store';
-import { commandSession, failing, replyOf } from '../testing/command-session';
-import { nodeOf } from '../testing/scripted-server/cluster';
-import { catchUpPeriod } from './audit-catch-up';
-import { createCommands } from './create-commands';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { Audit } from '#engine/modules/audit/audit.ts';
+import { memoryAuditStore, type AuditStore } from '#engine/storage/audit-store.ts';
+import { commandSession, failing, replyOf } from '#testing/command-session.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { catchUpPeriod } from './audit-catch-up.ts';
+import { createCommands } from './create-commands.ts';
 
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null } as const;
 const notTaken = { value: { kind: 'aborted', reason: 'auditNotTaken' } };

@@ -1,7 +1,7 @@
-import { auditOutageOf } from '../domain/actions/audit/outage';
-import type { ConfirmedPlan, Plan } from '../domain/actions/commands/command';
-import { auditSubject } from '../domain/session/installation/audit-target';
-import type { PipelineDeps } from './deps';
+import { auditOutageOf } from '#domain/actions/audit/outage.ts';
+import type { ConfirmedPlan, Plan } from '#domain/actions/commands/command.ts';
+import { auditSubject } from '#domain/session/installation/audit-target.ts';
+import type { PipelineDeps } from './deps.ts';
 
 /** Adds why a required audit stream would stop the plan. That stream is in another account than any tenant's. */
 export function withAuditOutage(deps: PipelineDeps, plan: Plan): Plan {

@@ -1,15 +1,15 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command, Plan } from '../domain/actions/commands/command';
-import { domainName, serverName } from '../domain/base/ids';
-import { auditedAccounts } from '../testing/account-worlds';
-import { startTestPage } from '../testing/engine/test-page';
-import { createCommands } from './create-commands';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { auditedAccounts } from '#testing/account-worlds.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
+import { createCommands } from './create-commands.ts';
 
 interface Created {
   readonly cluster?: { readonly leader: string; readonly replicas: readonly { readonly name: string }[] };

@@ -1,16 +1,16 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import { domainName } from '../domain/base/ids';
-import type { AuditPolicy } from '../domain/session/installation/audit-target';
-import { auditedAccounts } from '../testing/account-worlds';
-import { startTestPage, type TestPage } from '../testing/engine/test-page';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { AuditPolicy } from '#domain/session/installation/audit-target.ts';
+import { auditedAccounts } from '#testing/account-worlds.ts';
+import { startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { createCommands } from './create-commands.ts';
 
 const command: Command = { kind: 'metaStepDown', domain: domainName(''), preferred: null };
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { domainName } from '../domain/base/ids';
-import { Audit } from '../engine/modules/audit/audit';
-import { AuditBacklog } from '../engine/storage/audit-backlog';
-import { memoryAuditStore } from '../engine/storage/audit-store';
-import { commandSession } from '../testing/command-session';
-import { createCommands } from './create-commands';
+import { domainName } from '#domain/base/ids.ts';
+import { Audit } from '#engine/modules/audit/audit.ts';
+import { AuditBacklog } from '#engine/storage/audit-backlog.ts';
+import { memoryAuditStore } from '#engine/storage/audit-store.ts';
+import { commandSession } from '#testing/command-session.ts';
+import { createCommands } from './create-commands.ts';
 
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null } as const;
 const notSaved = { kind: 'aborted', reason: 'auditNotSaved' };

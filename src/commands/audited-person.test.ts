@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { AuditEntry } from '../domain/actions/audit/entry';
-import type { Plan } from '../domain/actions/commands/command';
-import { domainName, serverName } from '../domain/base/ids';
-import type { AuditTarget } from '../domain/session/installation/audit-target';
-import { commandSession, replyOf } from '../testing/command-session';
-import { addStream } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import type { AuditTarget } from '#domain/session/installation/audit-target.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { addStream } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const domain = domainName('');
 const stepDown = { kind: 'metaStepDown', domain, preferred: null } as const;

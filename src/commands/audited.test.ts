@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../domain/actions/audit/entry';
-import { domainName } from '../domain/base/ids';
-import type { AuditPolicy } from '../domain/session/installation/audit-target';
-import { err } from '../lib/result';
-import { commandSession, replyOf } from '../testing/command-session';
-import { createCommands } from './create-commands';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { AuditPolicy } from '#domain/session/installation/audit-target.ts';
+import { err } from '#lib/result.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { createCommands } from './create-commands.ts';
 
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null } as const;
 const stepDown = '$JS.API.META.LEADER.STEPDOWN';

@@ -1,12 +1,12 @@
-import { auditEntry, type AuditEntry } from '../domain/actions/audit/entry';
-import { auditRecord } from '../domain/actions/audit/record';
-import type { Outcome, Plan } from '../domain/actions/commands/command';
-import { auditSubject } from '../domain/session/installation/audit-target';
-import { withTimeout } from '../lib/waiting';
-import { isToken } from '../transport/subject';
-import { pubAckReply } from '../wire/ops/pub-ack';
-import type { PipelineDeps } from './deps';
-import { planNow } from './run';
+import { auditEntry, type AuditEntry } from '#domain/actions/audit/entry.ts';
+import { auditRecord } from '#domain/actions/audit/record.ts';
+import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { auditSubject } from '#domain/session/installation/audit-target.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import { isToken } from '#transport/subject.ts';
+import { pubAckReply } from '#wire/ops/pub-ack.ts';
+import type { PipelineDeps } from './deps.ts';
+import { planNow } from './run.ts';
 
 /** A stream leader acknowledges within about 10 ms, or up to a second after an election (ms). */
 const ackDeadline = 3000;

@@ -1,21 +1,21 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { planLeadersOff, stepOf } from '../domain/actions/leaders/leaders';
-import { runSteps, type SequenceStepState } from '../domain/actions/steps/run-steps';
-import type { Command } from '../domain/actions/commands/command';
-import { clusterName, serverName, type ServerName } from '../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { planLeadersOff, stepOf } from '#domain/actions/leaders/leaders.ts';
+import { runSteps, type SequenceStepState } from '#domain/actions/steps/run-steps.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { clusterName, serverName, type ServerName } from '#domain/base/ids.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { leaderOf, operate, sequencePort } from '#testing/engine/operate.ts';
+import { createCommands } from './create-commands.ts';
 
 interface Connz {
   readonly connections?: readonly { readonly cid: number; readonly name?: string; readonly type?: string }[];

@@ -1,14 +1,14 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command } from '../domain/actions/commands/command';
-import { leaderOf, operate } from '../testing/engine/operate';
-import { startWriters } from '../testing/engine/traffic';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { leaderOf, operate } from '#testing/engine/operate.ts';
+import { startWriters } from '#testing/engine/traffic.ts';
+import { createCommands } from './create-commands.ts';
 
 describeLines('2.14', '2.11')('copying streams between four %s servers', (line) => {
   const hasInterestFault = isAtLeast(line, 2, 15);

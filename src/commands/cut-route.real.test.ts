@@ -1,14 +1,14 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command } from '../domain/actions/commands/command';
-import { domainName, serverName } from '../domain/base/ids';
-import { isProblem } from '../domain/cluster/diagnosis/incident';
-import { startTestPage, type TestPage } from '../testing/engine/test-page';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { isProblem } from '#domain/cluster/diagnosis/incident.ts';
+import { startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { createCommands } from './create-commands.ts';
 
 describeLines('2.12')('a page connected to one end of a cut route, on %s', (line) => {
   let cluster: Cluster;

@@ -1,21 +1,21 @@
-import type { Client } from '../domain/cluster/model/client-list';
-import type { StreamingSource } from '../collect/streaming/streaming-source';
-import type { ContentBudget } from '../domain/account/content-budget';
-import type { AuditLog } from '../domain/actions/audit/log';
-import type { Clock } from '../domain/base/clock';
-import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey, StreamName } from '../domain/base/ids';
-import type { LocalMs } from '../domain/base/time';
-import type { Loss } from '../domain/cluster/losses/loss';
-import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import type { FailureLedger } from '../domain/failures/ledger';
-import type { UserPermissions } from '../domain/replies/servers';
-import type { Run, RunDriver, RunHead } from '../domain/runs/run';
-import type { AccountSignIn } from '../domain/session/access/identity';
-import type { AccessLevel } from '../domain/session/access/levels';
-import type { Result } from '../lib/result';
-import type { LinkProblem, Transport } from '../transport/transport';
-import type { AccountConnections } from './account-connections';
+import type { Client } from '#domain/cluster/model/client-list.ts';
+import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
+import type { ContentBudget } from '#domain/account/content-budget.ts';
+import type { AuditLog } from '#domain/actions/audit/log.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { UserPermissions } from '#domain/replies/servers.ts';
+import type { Run, RunDriver, RunHead } from '#domain/runs/run.ts';
+import type { AccountSignIn } from '#domain/session/access/identity.ts';
+import type { AccessLevel } from '#domain/session/access/levels.ts';
+import type { Result } from '#lib/result.ts';
+import type { LinkProblem, Transport } from '#transport/transport.ts';
+import type { AccountConnections } from './account-connections.ts';
 
 /** Which data to re-read for a command. */
 export type RereadScope =

@@ -1,5 +1,5 @@
-import { isMoving } from '../domain/actions/maintenance/decommission';
-import type { Command, Outcome } from '../domain/actions/commands/command';
+import { isMoving } from '#domain/actions/maintenance/decommission.ts';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
 import {
   evacuationClusterOf,
   personOf,
@@ -9,16 +9,16 @@ import {
   type EvacuationRow,
   type EvacuationRun,
   type EvacuationRunState,
-} from '../domain/actions/evacuation/evacuation';
-import { alarmIn, nextStep } from '../domain/actions/evacuation/next-step';
-import { evacuation, isMovingOff } from '../domain/actions/evacuation/plan';
-import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
-import type { DurationMs, LocalMs } from '../domain/base/time';
-import { invariant } from '../lib/invariant';
-import { sleep } from '../lib/waiting';
-import { actingFor } from './audited';
-import { cancelIfLeaderless, isFailure, nothingToCancel, runWithLockHeld } from './evacuation-send';
-import type { RunDeps } from './peer-change/peer-changes';
+} from '#domain/actions/evacuation/evacuation.ts';
+import { alarmIn, nextStep } from '#domain/actions/evacuation/next-step.ts';
+import { evacuation, isMovingOff } from '#domain/actions/evacuation/plan.ts';
+import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { invariant } from '#lib/invariant.ts';
+import { sleep } from '#lib/waiting.ts';
+import { actingFor } from './audited.ts';
+import { cancelIfLeaderless, isFailure, nothingToCancel, runWithLockHeld } from './evacuation-send.ts';
+import type { RunDeps } from './peer-change/peer-changes.ts';
 
 /** Interval between checks of the model (ms). */
 const tick: DurationMs = 500;

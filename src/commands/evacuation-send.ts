@@ -1,10 +1,10 @@
-import type { Command, Outcome } from '../domain/actions/commands/command';
-import { asStepOfRun } from '../domain/actions/preconditions/copy-risk';
-import { changesPeers } from '../domain/actions/rules/actions';
-import type { StreamKey } from '../domain/base/ids';
-import { runAudited } from './audited';
-import type { RunDeps } from './peer-change/peer-changes';
-import { planUnattended, runCommand } from './run';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import { asStepOfRun } from '#domain/actions/preconditions/copy-risk.ts';
+import { changesPeers } from '#domain/actions/rules/actions.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { runAudited } from './audited.ts';
+import type { RunDeps } from './peer-change/peer-changes.ts';
+import { planUnattended, runCommand } from './run.ts';
 
 /**
  * Error code for cancelling a move when none is in progress.

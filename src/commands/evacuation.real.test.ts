@@ -1,18 +1,18 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Evacuation, EvacuationRequest } from '../domain/actions/evacuation/evacuation';
-import { evacuation } from '../domain/actions/evacuation/plan';
-import { domainName, serverName, type ServerName } from '../domain/base/ids';
-import { memoryLocks } from '../testing/engine/locks';
-import { operate } from '../testing/engine/operate';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
-import { startWriters } from '../testing/engine/traffic';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Evacuation, EvacuationRequest } from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { domainName, serverName, type ServerName } from '#domain/base/ids.ts';
+import { memoryLocks } from '#testing/engine/locks.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { startWriters } from '#testing/engine/traffic.ts';
+import { createCommands } from './create-commands.ts';
 
 /** Number of streams; `npm run verify evacuation` uses more. */
 const size = Number(process.env['CONCLAVE_EVACUATED_STREAMS'] ?? 12);

@@ -3,15 +3,15 @@ import {
   evacuationClusterOf,
   type EvacuationRequest,
   type EvacuationRun,
-} from '../domain/actions/evacuation/evacuation';
-import { evacuation } from '../domain/actions/evacuation/plan';
-import { domainName, serverName } from '../domain/base/ids';
-import { err } from '../lib/result';
-import { commandSession, replyOf } from '../testing/command-session';
-import { aRun } from '../testing/evacuate';
-import { electMetaLeader } from '../testing/scripted-server/answer';
-import { addStream, nodeOf } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+} from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { err } from '#lib/result.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { aRun } from '#testing/evacuate.ts';
+import { electMetaLeader } from '#testing/scripted-server/answer.ts';
+import { addStream, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const server = serverName('n3');
 const hub = domainName('');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { rescueChecks } from '../domain/actions/commands/command';
-import { accountId, clusterName, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '../testing/command-faults';
-import { commandSession, replyOf } from '../testing/command-session';
-import { electMetaLeader, electStreamLeader } from '../testing/scripted-server/answer';
-import { nodeOf, streamId } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import { rescueChecks } from '#domain/actions/commands/command.ts';
+import { accountId, clusterName, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '#testing/command-faults.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { electMetaLeader, electStreamLeader } from '#testing/scripted-server/answer.ts';
+import { nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const hub = domainName('');
 const stream = streamKey(hub, accountId('APP'), streamName('S'));

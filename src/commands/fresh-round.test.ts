@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { domainName, serverName } from '../domain/base/ids';
-import { isLate } from '../domain/cluster/model/presence';
-import { commandSession } from '../testing/command-session';
-import { nodeOf } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { isLate } from '#domain/cluster/model/presence.ts';
+import { commandSession } from '#testing/command-session.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const preferred = serverName('n2');
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred } as const;

@@ -1,9 +1,9 @@
-import type { ServerName } from '../domain/base/ids';
-import type { DurationMs } from '../domain/base/time';
-import type { ServerModel } from '../domain/cluster/model/cluster-model';
-import { isLate, isResponding } from '../domain/cluster/model/presence';
-import { sleep } from '../lib/waiting';
-import type { PipelineDeps, RereadScope } from './deps';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLate, isResponding } from '#domain/cluster/model/presence.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps, RereadScope } from './deps.ts';
 
 /** By then a server that has not been seen no longer counts as responding (ms). */
 const maxWait: DurationMs = 12_000;

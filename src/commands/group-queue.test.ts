@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../domain/actions/commands/command';
-import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { inTurn } from './group-queue';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { inTurn } from './group-queue.ts';
 
 const domain = domainName('');
 const stream = (name: string) => streamKey(domain, accountId('APP'), streamName(name));

@@ -1,5 +1,5 @@
-import type { Command } from '../domain/actions/commands/command';
-import { subjectOf } from '../domain/actions/commands/subject';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
 
 /** For each session, the end of the last command in each queue. */
 const sessions = new WeakMap<object, Map<string, Promise<unknown>>>();

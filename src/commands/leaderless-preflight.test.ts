@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { rescueChecks } from '../domain/actions/commands/command';
-import { domainName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import type { LeaderSpan } from '../domain/cluster/meta/leader-history';
-import { commandSession, replyOf } from '../testing/command-session';
-import { electMetaLeader } from '../testing/scripted-server/answer';
-import { nodeOf } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import { rescueChecks } from '#domain/actions/commands/command.ts';
+import { domainName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { LeaderSpan } from '#domain/cluster/meta/leader-history.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { electMetaLeader } from '#testing/scripted-server/answer.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const domain = domainName('');
 const minute = 60_000;

@@ -1,8 +1,8 @@
-import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
-import type { ServerId } from '../domain/base/ids';
-import { localMs, type DurationMs } from '../domain/base/time';
-import { metaLogAgeReply, metaLogBody } from '../wire/ops/meta-log';
-import type { CommandDeps } from './deps';
+import { noPreflightResult, type Preflight, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { ServerId } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { metaLogAgeReply, metaLogBody } from '#wire/ops/meta-log.ts';
+import type { CommandDeps } from './deps.ts';
 
 /** A shorter gap may be an election, or a first poll whose replies were still arriving (ms). */
 const shortestLoss: DurationMs = 15_000;

@@ -1,13 +1,13 @@
-import type { PermitContext } from '../domain/actions/commands/action';
-import type { Command } from '../domain/actions/commands/command';
-import type { PreflightResult } from '../domain/actions/commands/preflight';
-import { acksRefusal, mayLoseAcks, streamExposedBy } from '../domain/actions/rules/lost-acks';
-import { streamPlace, type StreamKey } from '../domain/base/ids';
-import { err, ok } from '../lib/result';
-import { accountLimits } from './account/account';
-import type { Queried } from './account/api-request';
-import type { PipelineDeps } from './deps';
-import { listConsumerStates, readStored } from './stored-messages';
+import type { PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { acksRefusal, mayLoseAcks, streamExposedBy } from '#domain/actions/rules/lost-acks.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { err, ok } from '#lib/result.ts';
+import { accountLimits } from './account/account.ts';
+import type { Queried } from './account/api-request.ts';
+import type { PipelineDeps } from './deps.ts';
+import { listConsumerStates, readStored } from './stored-messages.ts';
 
 type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'isConverting'>;
 

@@ -1,16 +1,16 @@
-import { requestOwnUser } from '../collect/access/own-user';
-import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
-import { serverId, type ServerId } from '../domain/base/ids';
-import type { DurationMs, ServerMs } from '../domain/base/time';
-import { isToken } from '../transport/subject';
-import { connzReply } from '../wire/connz';
-import { connzBody } from '../wire/connz-request';
-import { streamConfigReply } from '../wire/ops/stream-config';
-import { varzReply } from '../wire/varz';
-import { errorCodes } from './account/api-request';
-import { runAssetPreflight } from './asset-preflight';
-import type { PipelineDeps } from './deps';
-import { leaderlessPreflight } from './leaderless-preflight';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import { noPreflightResult, type Preflight, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { serverId, type ServerId } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import { isToken } from '#transport/subject.ts';
+import { connzReply } from '#wire/connz.ts';
+import { connzBody } from '#wire/connz-request.ts';
+import { streamConfigReply } from '#wire/ops/stream-config.ts';
+import { varzReply } from '#wire/varz.ts';
+import { errorCodes } from './account/api-request.ts';
+import { runAssetPreflight } from './asset-preflight.ts';
+import type { PipelineDeps } from './deps.ts';
+import { leaderlessPreflight } from './leaderless-preflight.ts';
 
 /** Leaders respond within 10 ms, so one that misses this deadline is not responding (ms). */
 const preflightDeadline: DurationMs = 2000;

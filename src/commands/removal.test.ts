@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { AccountQueryRequest } from '../contract/contract';
-import type { Command } from '../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { err, ok } from '../lib/result';
-import { commandSession, failing } from '../testing/command-session';
-import { addStream, nodeOf } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import type { AccountQueryRequest } from '#contract/contract.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { err, ok } from '#lib/result.ts';
+import { commandSession, failing } from '#testing/command-session.ts';
+import { addStream, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const limitTo = (messages: number): Command => ({

@@ -1,18 +1,18 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import type { NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command } from '../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { operate } from '../testing/engine/operate';
-import type { TestPage } from '../testing/engine/test-page';
-import { removalCases, type CaseConsumer, type RemovalCase } from '../testing/removal-cases';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { operate } from '#testing/engine/operate.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { removalCases, type CaseConsumer, type RemovalCase } from '#testing/removal-cases.ts';
+import { createCommands } from './create-commands.ts';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 /** The cases call every stream `S`. */

@@ -1,15 +1,15 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { rescueChecks, type Command } from '../domain/actions/commands/command';
-import { rescueAfter } from '../domain/actions/rules/meta-rescue';
-import { domainName } from '../domain/base/ids';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
-import { leaderlessLonger } from '../testing/leaderless';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { rescueChecks, type Command } from '#domain/actions/commands/command.ts';
+import { rescueAfter } from '#domain/actions/rules/meta-rescue.ts';
+import { domainName } from '#domain/base/ids.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { leaderlessLonger } from '#testing/leaderless.ts';
+import { createCommands } from './create-commands.ts';
 
 interface Jsz {
   readonly meta_cluster?: { readonly leader?: string };

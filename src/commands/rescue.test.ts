@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { rescueChecks, type Command } from '../domain/actions/commands/command';
-import { domainName } from '../domain/base/ids';
-import { commandSession } from '../testing/command-session';
-import { electMetaLeader } from '../testing/scripted-server/answer';
-import { nodeOf } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import { rescueChecks, type Command } from '#domain/actions/commands/command.ts';
+import { domainName } from '#domain/base/ids.ts';
+import { commandSession } from '#testing/command-session.ts';
+import { electMetaLeader } from '#testing/scripted-server/answer.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const rescue: Command = { kind: 'metaRescue', domain: domainName(''), checks: rescueChecks };
 const took = (server: string) => ({ server, server_id: server.toUpperCase(), prev_quorum: 3, new_quorum: 2 });

@@ -1,11 +1,11 @@
-import type { ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
-import { withoutPaths } from '../domain/actions/commands/without-paths';
-import type { ServerName } from '../domain/base/ids';
-import type { Reply } from '../transport/transport';
-import type { Refusal } from '../wire/decoded';
-import { rescueReply } from '../wire/ops/change';
-import type { PipelineDeps } from './deps';
-import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run';
+import type { ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { Reply } from '#transport/transport.ts';
+import type { Refusal } from '#wire/decoded.ts';
+import { rescueReply } from '#wire/ops/change.ts';
+import type { PipelineDeps } from './deps.ts';
+import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run.ts';
 
 /**
  * Asks every responding peer to lower its quorum, and each decides for itself. One is enough: a leader can then be

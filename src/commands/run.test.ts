@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { domainName } from '../domain/base/ids';
-import { err, ok, type Result } from '../lib/result';
-import { commandSession, replyOf } from '../testing/command-session';
-import { nodeOf } from '../testing/scripted-server/cluster';
-import type { Reply, TransportError } from '../transport/transport';
-import { createCommands } from './create-commands';
+import { domainName } from '#domain/base/ids.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
+import type { Reply, TransportError } from '#transport/transport.ts';
+import { createCommands } from './create-commands.ts';
 
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null } as const;
 

@@ -1,10 +1,10 @@
-import { accountOf } from '../domain/actions/commands/account-of';
-import { defaultMaxAge, type Verification } from '../domain/actions/commands/action';
-import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
-import { noPreflightResult, type PreflightResult } from '../domain/actions/commands/preflight';
-import { isTransientRefusal, type RefusalReason } from '../domain/actions/commands/refusal';
-import { subjectOf } from '../domain/actions/commands/subject';
-import { withoutPaths } from '../domain/actions/commands/without-paths';
+import { accountOf } from '#domain/actions/commands/account-of.ts';
+import { defaultMaxAge, type Verification } from '#domain/actions/commands/action.ts';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import {
   changesPeers,
   isPlanStillValid,
@@ -13,20 +13,20 @@ import {
   replyKindOf,
   verdictOf,
   verifyDeadlineOf,
-} from '../domain/actions/rules/actions';
-import { streamName } from '../domain/base/ids';
-import type { DurationMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import { sleep } from '../lib/waiting';
-import { isToken } from '../transport/subject';
-import type { TransportError } from '../transport/transport';
-import type { Refusal } from '../wire/decoded';
-import { changeReplies } from '../wire/ops/change';
-import type { PipelineDeps, RereadScope } from './deps';
-import { freshRound } from './fresh-round';
-import { inTurn } from './group-queue';
-import { readPlanFacts } from './plan-facts';
-import { runPreflight } from './preflight';
+} from '#domain/actions/rules/actions.ts';
+import { streamName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { isToken } from '#transport/subject.ts';
+import type { TransportError } from '#transport/transport.ts';
+import type { Refusal } from '#wire/decoded.ts';
+import { changeReplies } from '#wire/ops/change.ts';
+import type { PipelineDeps, RereadScope } from './deps.ts';
+import { freshRound } from './fresh-round.ts';
+import { inTurn } from './group-queue.ts';
+import { readPlanFacts } from './plan-facts.ts';
+import { runPreflight } from './preflight.ts';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 export const replyDeadline: DurationMs = 5000;

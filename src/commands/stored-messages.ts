@@ -1,16 +1,16 @@
-import type { Command } from '../domain/actions/commands/command';
-import type { PreflightResult } from '../domain/actions/commands/preflight';
-import { contentChangesOf, type StreamContentChange } from '../domain/actions/rules/removal';
-import { add, type Count } from '../domain/base/count';
-import { streamPlace, type StreamAddress, type StreamKey } from '../domain/base/ids';
-import { ageCutoffs } from '../domain/config/removal/limits';
-import { removalOf, removingFields, type ContentChange } from '../domain/config/removal/removal';
-import { gapCount, type ConsumerInterest, type StoredMessages } from '../domain/config/removal/stored-messages';
-import { consumerStatesReply } from '../wire/ops/consumer-info';
-import { storedMessagesReply } from '../wire/ops/stored-messages';
-import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
-import { requestMessageHead } from './asset-preflight';
-import type { PipelineDeps } from './deps';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { contentChangesOf, type StreamContentChange } from '#domain/actions/rules/removal.ts';
+import { add, type Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
+import { ageCutoffs } from '#domain/config/removal/limits.ts';
+import { removalOf, removingFields, type ContentChange } from '#domain/config/removal/removal.ts';
+import { gapCount, type ConsumerInterest, type StoredMessages } from '#domain/config/removal/stored-messages.ts';
+import { consumerStatesReply } from '#wire/ops/consumer-info.ts';
+import { storedMessagesReply } from '#wire/ops/stored-messages.ts';
+import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request.ts';
+import { requestMessageHead } from './asset-preflight.ts';
+import type { PipelineDeps } from './deps.ts';
 
 /** An open dialog plans again every few seconds, so longer lists of subjects or deleted sequences are not requested. */
 const longestList = 2000;

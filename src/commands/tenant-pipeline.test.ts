@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { ActingTenant, Command } from '../domain/actions/commands/command';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { commandSession, replyOf } from '../testing/command-session';
-import { addStream } from '../testing/scripted-server/cluster';
-import { createCommands } from './create-commands';
+import type { ActingTenant, Command } from '#domain/actions/commands/command.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { addStream } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from './create-commands.ts';
 
 const app = accountId('APP');
 const scale = (name: string): Command => ({

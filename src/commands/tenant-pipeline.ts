@@ -1,6 +1,6 @@
-import type { ActingTenant } from '../domain/actions/commands/command';
-import type { AccountId } from '../domain/base/ids';
-import type { PipelineDeps } from './deps';
+import type { ActingTenant } from '#domain/actions/commands/command.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { PipelineDeps } from './deps.ts';
 
 /**
  * Gives each tenant a session's pipeline as if its account were alone in the cluster: no plan, refusal or outcome

@@ -1,15 +1,15 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Command } from '../domain/actions/commands/command';
-import { isUnderReplicated } from '../domain/actions/preconditions/group';
-import { domainName, serverName } from '../domain/base/ids';
-import { operate } from '../testing/engine/operate';
-import { only } from '../testing/engine/test-page';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { isUnderReplicated } from '#domain/actions/preconditions/group.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { only } from '#testing/engine/test-page.ts';
+import { createCommands } from './create-commands.ts';
 
 interface Jsz {
   readonly meta_cluster?: { readonly cluster_size?: number };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Plan } from '../domain/actions/commands/command';
-import { aCluster, at } from '../testing/builders';
-import { modelOf } from '../testing/replay';
-import { withStepChecks } from './unattended-step';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { withStepChecks } from './unattended-step.ts';
 
 const servers = aCluster().withServers('n1', 'n2', 'n3', 'n4');
 const on = (...names: string[]) => servers.withStream('BIG', names, { config: true });

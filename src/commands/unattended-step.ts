@@ -1,10 +1,10 @@
 /** What a run adds to an action, because nobody watches its steps. */
-import type { Outcome, Plan } from '../domain/actions/commands/command';
-import { isFullyReplicated } from '../domain/actions/evacuation/plan';
-import { asStepOfRun } from '../domain/actions/preconditions/copy-risk';
-import type { PipelineDeps } from './deps';
-import { cancelIfLeaderless } from './evacuation-send';
-import type { RunDeps } from './peer-change/peer-changes';
+import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { isFullyReplicated } from '#domain/actions/evacuation/plan.ts';
+import { asStepOfRun } from '#domain/actions/preconditions/copy-risk.ts';
+import type { PipelineDeps } from './deps.ts';
+import { cancelIfLeaderless } from './evacuation-send.ts';
+import type { RunDeps } from './peer-change/peer-changes.ts';
 
 /**
  * A person may move a replica to repair its stream, or accept a risk. A run takes no risk, and moves only replicas of

@@ -1,18 +1,18 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { unloadedAccountsMarker, type Command } from '../domain/actions/commands/command';
-import { domainName, serverName } from '../domain/base/ids';
-import { peerIdOf } from '../domain/cluster/raft/peer-id';
-import { systemClock } from '../engine/system-clock';
-import { signedAccounts } from '../testing/account-worlds';
-import { startTestPage, type TestPage } from '../testing/engine/test-page';
-import { connectTransport } from '../transport/connect';
-import { subject } from '../transport/subject';
-import { createCommands } from './create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { unloadedAccountsMarker, type Command } from '#domain/actions/commands/command.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { signedAccounts } from '#testing/account-worlds.ts';
+import { startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { connectTransport } from '#transport/connect.ts';
+import { subject } from '#transport/subject.ts';
+import { createCommands } from './create-commands.ts';
 
 interface Jsz {
   readonly account_details?: readonly { readonly id: string }[];

@@ -1,5 +1,5 @@
-import { roles, type Rights } from '../domain/session/access/roles';
-import type { Scope } from '../domain/session/access/scopes';
+import { roles, type Rights } from '#domain/session/access/roles.ts';
+import type { Scope } from '#domain/session/access/scopes.ts';
 
 /** Who may use an operation or a topic. */
 export interface AccessRule {

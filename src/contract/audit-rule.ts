@@ -1,10 +1,10 @@
-import type { JobId, JobUpdate } from '../domain/account/client-queries';
-import type { AccountQueryFailure } from '../domain/account/queries';
-import type { QueryingPage } from '../domain/account/querying-page';
-import type { AuditedOperation, OperationTally } from '../domain/actions/audit/operation';
-import type { Outcome } from '../domain/actions/commands/command';
-import type { DurationMs } from '../domain/base/time';
-import type { OpError } from '../domain/session/access/errors';
+import type { JobId, JobUpdate } from '#domain/account/client-queries.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { AuditedOperation, OperationTally } from '#domain/actions/audit/operation.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
 
 /** What an operation leaves in the audit log. */
 export type AuditRule<Args, Value> =

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { operations } from '../testing/role-table';
-import { may, roleNeededFor, ruleOf, type Operation } from './contract';
+import { operations } from '#testing/role-table.ts';
+import { may, roleNeededFor, ruleOf, type Operation } from './contract.ts';
 
 const asked = operations.filter((name) => !name.startsWith('watch:'));
 

@@ -1,8 +1,8 @@
-import type { CommandKind } from '../domain/actions/commands/command';
-import type { Need } from '../domain/session/access/grants';
-import type { Rights } from '../domain/session/access/roles';
-import type { Scope } from '../domain/session/access/scopes';
-import { allows, ofAccount } from './access';
+import type { CommandKind } from '#domain/actions/commands/command.ts';
+import type { Need } from '#domain/session/access/grants.ts';
+import type { Rights } from '#domain/session/access/roles.ts';
+import type { Scope } from '#domain/session/access/scopes.ts';
+import { allows, ofAccount } from './access.ts';
 
 export const actionAccess = ofAccount(
   'operator',

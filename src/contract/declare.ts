@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { AccountId } from '../domain/base/ids';
-import type { DurationMs } from '../domain/base/time';
-import type { AccessRule } from './access';
-import type { Reader } from './arguments/reading';
-import type { AuditRule } from './audit-rule';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { AccessRule } from './access.ts';
+import type { Reader } from './arguments/reading.ts';
+import type { AuditRule } from './audit-rule.ts';
 
 /** Carries a type, and nothing at run time. */
 export interface Typed<T> {

@@ -1,7 +1,7 @@
-import type { JobRequest } from '../domain/account/client-queries';
-import type { Rights } from '../domain/session/access/roles';
-import type { Scope } from '../domain/session/access/scopes';
-import { allows, ofAccount } from './access';
+import type { JobRequest } from '#domain/account/client-queries.ts';
+import type { Rights } from '#domain/session/access/roles.ts';
+import type { Scope } from '#domain/session/access/scopes.ts';
+import { allows, ofAccount } from './access.ts';
 
 /** For the jobs that are runs, and that may have a file. */
 export const transferAccess = ofAccount('operator', 'messages', 'publish', 'stream-create');

@@ -1,5 +1,5 @@
-import type { DurationMs } from '../domain/base/time';
-import type { Rights } from '../domain/session/access/roles';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Rights } from '#domain/session/access/roles.ts';
 
 const KiB = 1024;
 const MiB = 1024 * KiB;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { accountId } from '../domain/base/ids';
-import { scopes } from '../domain/session/access/scopes';
-import { documentedOperations, operations, tableRoles } from '../testing/role-table';
-import { may, roleNeededFor } from './contract';
+import { accountId } from '#domain/base/ids.ts';
+import { scopes } from '#domain/session/access/scopes.ts';
+import { documentedOperations, operations, tableRoles } from '#testing/role-table.ts';
+import { may, roleNeededFor } from './contract.ts';
 
 const account = accountId('ORDERS');
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Codec } from './codec';
+import { Codec } from './codec.ts';
 
 const codec = new Codec();
 const carried = (value: unknown) => codec.decode(Buffer.from(codec.encode(value)));

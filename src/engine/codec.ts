@@ -1,5 +1,5 @@
 import { Decoder, Encoder, ExtData, ExtensionCodec } from '@msgpack/msgpack';
-import type { FileRange } from './protocol';
+import type { FileRange } from './protocol.ts';
 
 /** The MessagePack extension types, for what the format or its library cannot carry unchanged. */
 export const extension = { bigint: 0, floats: 1, text: 2, entries: 3, map: 4, set: 5, nested: 6, file: 7 } as const;

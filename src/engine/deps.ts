@@ -1,18 +1,18 @@
-import type { Commands } from '../commands/create-commands';
-import type { CommandDeps } from '../commands/deps';
-import type { ContentBudget } from '../domain/account/content-budget';
-import type { Clock } from '../domain/base/clock';
-import type { StreamingSignIn } from '../domain/streaming/system/system';
-import type { Result } from '../lib/result';
-import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
-import type { EngineEntry, FromEngine, ToEngine } from './protocol';
-import type { EngineModule, ModuleContext } from './session/module';
-import type { KeyStore } from './sign-in/key-store';
-import type { AuditStore } from './storage/audit-store';
-import type { DocumentStore } from './storage/document-store';
-import type { HistoryStore } from './storage/history-store';
-import type { InventoryStore } from './storage/inventory-store';
-import type { KnownClusterStore } from './storage/known-cluster-store';
+import type { Commands } from '#commands/create-commands.ts';
+import type { CommandDeps } from '#commands/deps.ts';
+import type { ContentBudget } from '#domain/account/content-budget.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { StreamingSignIn } from '#domain/streaming/system/system.ts';
+import type { Result } from '#lib/result.ts';
+import type { ConnectOptions, LinkProblem, Transport } from '#transport/transport.ts';
+import type { EngineEntry, FromEngine, ToEngine } from './protocol.ts';
+import type { EngineModule, ModuleContext } from './session/module.ts';
+import type { KeyStore } from './sign-in/key-store.ts';
+import type { AuditStore } from './storage/audit-store.ts';
+import type { DocumentStore } from './storage/document-store.ts';
+import type { HistoryStore } from './storage/history-store.ts';
+import type { InventoryStore } from './storage/inventory-store.ts';
+import type { KnownClusterStore } from './storage/known-cluster-store.ts';
 
 /**
  * What the engine needs from its environment. It does not depend on a worker or a page, and also runs in plain Node.

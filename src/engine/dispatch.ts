@@ -1,9 +1,9 @@
-import { askedIn, ruleOf, type OpName } from '../contract/contract';
-import type { QueryingPage } from '../domain/account/querying-page';
-import { ActionsModule } from './modules/actions/module';
-import { EchoModule } from './modules/echo/module';
-import { notAvailable, type Dispatch, type OpHandler, type OpHandlers } from './serving/op-server';
-import type { SessionHolder } from './session/session-holder';
+import { askedIn, ruleOf, type OpName } from '#contract/contract.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { ActionsModule } from './modules/actions/module.ts';
+import { EchoModule } from './modules/echo/module.ts';
+import { notAvailable, type Dispatch, type OpHandler, type OpHandlers } from './serving/op-server.ts';
+import type { SessionHolder } from './session/session-holder.ts';
 
 /** Hands each request of a page to the module that has its operation, or to `own`, with the audit entry that it declares. */
 export function sessionDispatch(holder: SessionHolder, page: QueryingPage, own: Partial<OpHandlers> = {}): Dispatch {

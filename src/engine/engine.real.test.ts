@@ -1,19 +1,19 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { periods } from '../collect/rounds/periods';
-import { createCommands } from '../commands/create-commands';
-import type { ClusterRow } from '../contract/features/cluster';
-import type { ConnectRequest } from '../contract/features/sign-in';
-import type { Command } from '../domain/actions/commands/command';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane } from '../domain/cluster/raft-log/raft-log';
-import { operate } from '../testing/engine/operate';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { periods } from '#collect/rounds/periods.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane } from '#domain/cluster/raft-log/raft-log.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
 
 describeLines('2.9')('five %s servers', (line) => {
   const tellsLogs = line !== '2.9';

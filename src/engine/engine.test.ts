@@ -1,20 +1,20 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { describe, expect, test } from 'vitest';
-import { periods } from '../collect/rounds/periods';
-import { createCommands } from '../commands/create-commands';
-import type { ClusterRow } from '../contract/features/cluster';
-import type { ConnectRequest } from '../contract/features/sign-in';
-import { cleanUpAfterEach } from '../testing/clean-up';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
-import { memoryKeyStore } from '../testing/fakes/memory-key-store';
-import { addStream, generateCluster, nodeOf, type ClusterShape } from '../testing/scripted-server/cluster';
-import { hostile } from '../testing/scripted-server/hostile';
+import { periods } from '#collect/rounds/periods.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import { cleanUpAfterEach } from '#testing/clean-up.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { memoryKeyStore } from '#testing/fakes/memory-key-store.ts';
+import { addStream, generateCluster, nodeOf, type ClusterShape } from '#testing/scripted-server/cluster.ts';
+import { hostile } from '#testing/scripted-server/hostile.ts';
 import {
   startScriptedServer,
   type ScriptedServer,
   type ScriptedServerOptions,
-} from '../testing/scripted-server/scripted-server';
-import { memoryKnownClusterStore } from './storage/known-cluster-store';
+} from '#testing/scripted-server/scripted-server.ts';
+import { memoryKnownClusterStore } from './storage/known-cluster-store.ts';
 
 /** Milliseconds from one ordinary poll of streams or of the meta group to the next. */
 const leisurely = periods.summary;
@@ -287,7 +287,7 @@ describe('the model', () => {
   it('keeps showing an R1 stream on a dead server, even after a reload', async () => {
     const server = await scripted({ r3Share: 0 });
     addStream(server.cluster, 'APP', 'LONELY', ['n5']);
-    const { memoryInventoryStore } = await import('./storage/inventory-store');
+    const { memoryInventoryStore } = await import('./storage/inventory-store.ts');
     const memory = memoryInventoryStore();
     let resolve = () => {};
     const saved = new Promise<void>((done) => (resolve = done));

@@ -1,12 +1,12 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { createCommands } from '../commands/create-commands';
-import type { Presence, ServerModel } from '../domain/cluster/model/cluster-model';
-import { leaderOf, operate } from '../testing/engine/operate';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { Presence, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { leaderOf, operate } from '#testing/engine/operate.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
 
 /** The browser tests cover the same cases on the newest servers. */
 const line = '2.10';

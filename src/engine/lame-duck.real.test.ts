@@ -1,16 +1,16 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterEach, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { newestStart } from '../domain/actions/maintenance/rolling-restart';
-import { domainName } from '../domain/base/ids';
-import type { ServerMs } from '../domain/base/time';
-import { isInLameDuck } from '../domain/cluster/model/presence';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
-import { rollingRestart, type RollingRestart } from '../testing/maintenance';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { newestStart } from '#domain/actions/maintenance/rolling-restart.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import { isInLameDuck } from '#domain/cluster/model/presence.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { rollingRestart, type RollingRestart } from '#testing/maintenance.ts';
 
 const hub = domainName('');
 const extraConfig = 'lame_duck_grace_period: "12s"\nlame_duck_duration: "30s"';

@@ -1,13 +1,13 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { createCommands } from '../commands/create-commands';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { startTestPage } from '../testing/engine/test-page';
-import { Fleet } from '../testing/fleet';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
+import { Fleet } from '#testing/fleet.ts';
 
 const devices = 10_400;
 const name = Fleet.streamOf(0);

@@ -1,12 +1,12 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { startTestPage } from '../testing/engine/test-page';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
 
 describe('streams created on 2.12 after a downgrade to 2.11', () => {
   const undo: (() => unknown)[] = [];

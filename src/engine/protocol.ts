@@ -1,13 +1,13 @@
-import type { TopicName } from '../contract/contract';
-import type { ServerName, StreamKey } from '../domain/base/ids';
-import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { HistoryQuery } from '../domain/cluster/model/history-query';
-import type { TrendQuery } from '../domain/cluster/trends/trend';
-import type { ConnectionState } from '../domain/replies/observation';
-import type { ConnectProblem, OpError } from '../domain/session/access/errors';
-import type { Identity } from '../domain/session/access/identity';
-import type { Person } from '../domain/session/access/roles';
-import type { ClusterTag } from '../domain/session/installation/served-clusters';
+import type { TopicName } from '#contract/contract.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import type { TrendQuery } from '#domain/cluster/trends/trend.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { ConnectProblem, OpError } from '#domain/session/access/errors.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { ClusterTag } from '#domain/session/installation/served-clusters.ts';
 
 /** Increment on every incompatible change. A page and an engine from different builds must not communicate. */
 export const protocolVersion = 1;

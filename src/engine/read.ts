@@ -1,4 +1,4 @@
-import { runInWorker } from './worker-entry';
+import { runInWorker } from './worker-entry.ts';
 
 /** The read-only engine. It contains no code that can change anything. */
 runInWorker(self, 'read', null);

@@ -1,10 +1,10 @@
-import type { EngineDeps, WorkerPort } from './deps';
-import { sessionDispatch } from './dispatch';
-import { protocolVersion, type FromEngine, type ToEngine } from './protocol';
-import { servePage } from './serving/serve-page';
-import { SessionHolder } from './session/session-holder';
-import { FrameCredentials } from './sign-in/frame-credentials';
-import { signInOps } from './sign-in/sign-in-ops';
+import type { EngineDeps, WorkerPort } from './deps.ts';
+import { sessionDispatch } from './dispatch.ts';
+import { protocolVersion, type FromEngine, type ToEngine } from './protocol.ts';
+import { servePage } from './serving/serve-page.ts';
+import { SessionHolder } from './session/session-holder.ts';
+import { FrameCredentials } from './sign-in/frame-credentials.ts';
+import { signInOps } from './sign-in/sign-in-ops.ts';
 
 /** The host's handle on a running engine. */
 export interface RunningEngine {

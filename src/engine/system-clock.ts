@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/base/clock';
-import { localMs } from '../domain/base/time';
+import type { Clock } from '#domain/base/clock.ts';
+import { localMs } from '#domain/base/time.ts';
 
 /** The real clock of this browser or process. */
 export function systemClock(): Clock {

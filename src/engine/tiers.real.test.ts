@@ -1,17 +1,17 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { encodeAccount, encodeOperator, encodeUser } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser, type KeyPair } from '@nats-io/nkeys';
 import { connect, credsAuthenticator } from 'nats.ws';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { createCommands } from '../commands/create-commands';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { startTestPage } from '../testing/engine/test-page';
-import { readAccounts } from '../testing/engine/usage';
-import { credentialsFile } from '../testing/user-credentials';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
+import { readAccounts } from '#testing/engine/usage.ts';
+import { credentialsFile } from '#testing/user-credentials.ts';
 
 const unlimited = { subs: -1, data: -1, payload: -1, imports: -1, exports: -1, wildcards: true, conn: -1, leaf: -1 };
 const tiers = { R1: { disk_storage: 5000, streams: 2 }, R3: { disk_storage: 10_000, mem_storage: -1, consumer: 5 } };

@@ -1,19 +1,19 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { fillDemo } from '../../scripts/fixture/fill.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { size } from '../../scripts/test/sizes.ts';
-import { createCommands } from '../commands/create-commands';
-import { failureImpactOf } from '../domain/cluster/failure-impact/failure-impact';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { refusing, streamsOf } from '../testing/demo-writes';
-import { operate } from '../testing/engine/operate';
-import { only } from '../testing/engine/test-page';
-import { smallestStoppingSets } from '../testing/failure-impact';
-import { assertBetweenSamples, isExact, isWhole, round, writeTo, type LagReading } from '../testing/lag-readings';
-import { keepSampling } from '../testing/monitoring';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { fillDemo } from '#scripts/fixture/fill.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { size } from '#scripts/test/sizes.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { failureImpactOf } from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { refusing, streamsOf } from '#testing/demo-writes.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { only } from '#testing/engine/test-page.ts';
+import { smallestStoppingSets } from '#testing/failure-impact.ts';
+import { assertBetweenSamples, isExact, isWhole, round, writeTo, type LagReading } from '#testing/lag-readings.ts';
+import { keepSampling } from '#testing/monitoring.ts';
 
 /** An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settling = { timeout: 45_000, interval: 500 };

@@ -1,14 +1,14 @@
-import { frameWorkerName } from '../domain/session/access/frame-key';
-import { connectTransport, loadClientLibrary } from '../transport/connect';
-import type { EngineDeps, WorkerPort } from './deps';
-import type { EngineEntry } from './protocol';
-import { indexedDbKeyStore } from './sign-in/key-store';
-import { startEngine } from './start-engine';
-import { indexedDbAuditStore, memoryAuditStore } from './storage/audit-store';
-import { indexedDbDocumentStore, memoryDocumentStore } from './storage/document-store';
-import { indexedDbInventoryStore, memoryInventoryStore } from './storage/inventory-store';
-import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './storage/known-cluster-store';
-import { systemClock } from './system-clock';
+import { frameWorkerName } from '#domain/session/access/frame-key.ts';
+import { connectTransport, loadClientLibrary } from '#transport/connect.ts';
+import type { EngineDeps, WorkerPort } from './deps.ts';
+import type { EngineEntry } from './protocol.ts';
+import { indexedDbKeyStore } from './sign-in/key-store.ts';
+import { startEngine } from './start-engine.ts';
+import { indexedDbAuditStore, memoryAuditStore } from './storage/audit-store.ts';
+import { indexedDbDocumentStore, memoryDocumentStore } from './storage/document-store.ts';
+import { indexedDbInventoryStore, memoryInventoryStore } from './storage/inventory-store.ts';
+import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './storage/known-cluster-store.ts';
+import { systemClock } from './system-clock.ts';
 
 /** Injected at build time. A page and an engine from different builds must not communicate. */
 declare const __BUILD__: string;

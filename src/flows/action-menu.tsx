@@ -1,12 +1,12 @@
 import { useEffect, useEffectEvent } from 'react';
 import * as v from 'valibot';
-import type { Need } from '../domain/session/access/grants';
-import type { ActionGroup } from '../state/actions/asset-actions';
-import { useRights } from '../state/sign-in/use-person';
-import { searchText, usePageSearch } from '../state/use-page-search';
-import { ButtonLink } from '../ui/button';
-import { Menu, type MenuItem } from '../ui/menu';
-import { useTranslation } from '../ui/translate';
+import type { Need } from '#domain/session/access/grants.ts';
+import type { ActionGroup } from '#state/actions/asset-actions.ts';
+import { useRights } from '#state/sign-in/use-person.ts';
+import { searchText, usePageSearch } from '#state/use-page-search.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Menu, type MenuItem } from '#ui/menu.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** What an action does for the stream or consumer on screen. */
 export type ActionHandler = {

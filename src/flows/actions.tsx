@@ -1,18 +1,18 @@
-import type { ConsumerModel, MetaGroup, ServerModel } from '../domain/cluster/model/cluster-model';
-import { isNotResponding } from '../domain/cluster/model/presence';
-import { isStuck } from '../domain/cluster/raft/leadership';
-import { literal } from '../text/literal';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
-import { useNow } from '../ui/use-now';
-import { MaintenanceLink } from './maintenance/links';
-import { ConsumerLinks } from './account/links';
-import { CommandButton } from './command-button';
-import { PauseButton } from './consumer-controls';
-import { ServerEvacuation } from './evacuation/evacuation-button';
-import { LeadersButton } from './leaders/leaders-button';
-import { ReplaceLink } from './replacement/replace-link';
-import { SpreadButton } from './spread/spread-button';
+import type { ConsumerModel, MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isStuck } from '#domain/cluster/raft/leadership.ts';
+import { literal } from '#text/literal.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { MaintenanceLink } from './maintenance/links.tsx';
+import { ConsumerLinks } from './account/links.tsx';
+import { CommandButton } from './command-button.tsx';
+import { PauseButton } from './consumer-controls.tsx';
+import { ServerEvacuation } from './evacuation/evacuation-button.tsx';
+import { LeadersButton } from './leaders/leaders-button.tsx';
+import { ReplaceLink } from './replacement/replace-link.tsx';
+import { SpreadButton } from './spread/spread-button.tsx';
 
 /** Actions for a meta group. */
 export function MetaActions({ meta }: { readonly meta: MetaGroup }) {

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import type { AssetCommand } from '../domain/actions/commands/asset-commands';
-import type { Plan } from '../domain/actions/commands/command';
-import { count, type Count } from '../domain/base/count';
-import { serverMs } from '../domain/base/time';
-import { Select, TextField } from '../ui/field';
-import { useTranslation } from '../ui/translate';
-import { currentTime } from '../ui/use-now';
+import type { AssetCommand } from '#domain/actions/commands/asset-commands.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { count, type Count } from '#domain/base/count.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
 
 type AssetCommandOf<Kind extends AssetCommand['kind']> = Extract<AssetCommand, { readonly kind: Kind }>;
 

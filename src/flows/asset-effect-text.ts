@@ -1,14 +1,14 @@
-import type { AssetEffect } from '../domain/actions/commands/asset-commands';
-import type { Command, Plan } from '../domain/actions/commands/command';
-import type { Removal } from '../domain/base/removal';
-import type { ConfigChange, ConfigProblem } from '../domain/config/schema/compare-config';
-import { formatBytes, formatCount, formatDuration, unknownText } from '../text/format';
-import { literal, shorten } from '../text/literal';
-import { formatExact, formatMoment } from '../text/locale';
-import { fullName } from '../text/name-label';
-import type { Translate } from '../ui/translate';
-import type { Consequences } from './consequences';
-import { nameList } from '../text/name-list';
+import type { AssetEffect } from '#domain/actions/commands/asset-commands.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import type { ConfigChange, ConfigProblem } from '#domain/config/schema/compare-config.ts';
+import { formatBytes, formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatExact, formatMoment } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { Consequences } from './consequences.ts';
+import { nameList } from '#text/name-list.ts';
 
 /** Maximum names, fields or changes listed; the rest are counted. */
 const maxItemsShown = 12;

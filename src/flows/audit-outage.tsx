@@ -1,9 +1,9 @@
-import { mayConfirmEmergency } from '../contract/command-rights';
-import type { AuditOutage } from '../domain/actions/commands/command';
-import { useRights } from '../state/sign-in/use-person';
-import { CheckField } from '../ui/choice-field';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import { mayConfirmEmergency } from '#contract/command-rights.ts';
+import type { AuditOutage } from '#domain/actions/commands/command.ts';
+import { useRights } from '#state/sign-in/use-person.ts';
+import { CheckField } from '#ui/choice-field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface AuditOutageNoticeProps {
   readonly outage: AuditOutage;

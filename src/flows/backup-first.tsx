@@ -1,9 +1,9 @@
-import { backupCommands } from '../domain/backups/commands';
-import type { CrashRisk } from '../domain/actions/commands/refusal';
-import { streamPlace, type StreamKey } from '../domain/base/ids';
-import { useInContext } from '../state/cluster/use-in-context';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import { backupCommands } from '#domain/backups/commands.ts';
+import type { CrashRisk } from '#domain/actions/commands/refusal.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { useInContext } from '#state/cluster/use-in-context.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface BackupFirstProps {
   readonly stream: StreamKey;

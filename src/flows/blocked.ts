@@ -1,9 +1,9 @@
-import type { AccountQueryFailure } from '../domain/account/queries';
-import type { OpError } from '../domain/session/access/errors';
-import { accountOf } from '../domain/actions/commands/account-of';
-import type { CommandKind, Plan } from '../domain/actions/commands/command';
-import type { RefusalReason } from '../domain/actions/commands/refusal';
-import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { accountOf } from '#domain/actions/commands/account-of.ts';
+import type { CommandKind, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { isCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
 
 /** Their plan is the review of a form, which is needed to correct it. */
 const reviews: readonly CommandKind[] = [

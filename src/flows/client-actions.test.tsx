@@ -1,13 +1,13 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { Plan } from '../domain/actions/commands/command';
-import { serverName } from '../domain/base/ids';
-import type { ConnectionFacts } from '../domain/replies/servers';
-import { aClient } from '../testing/clients';
-import { englishTranslator, loadEnglishMessages } from '../testing/messages';
-import { ClientActions } from './client-actions';
-import { describeEffect } from './effect-text';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ConnectionFacts } from '#domain/replies/servers.ts';
+import { aClient } from '#testing/clients.ts';
+import { englishTranslator, loadEnglishMessages } from '#testing/messages.ts';
+import { ClientActions } from './client-actions.tsx';
+import { describeEffect } from './effect-text.ts';
 
 const [client, leafNode] = [aClient({ name: 'shop' }), aClient({ kind: 'Leafnode', name: 'leaf1' })];
 const server = serverName('n1');

@@ -1,8 +1,8 @@
 import { RefreshCw, Unplug } from 'lucide-react';
-import { isLeafNode, type Client } from '../domain/cluster/model/client-list';
-import { IconButton } from '../ui/button';
-import { useTranslation } from '../ui/translate';
-import { useOpenCommand } from './open-command';
+import { isLeafNode, type Client } from '#domain/cluster/model/client-list.ts';
+import { IconButton } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useOpenCommand } from './open-command.ts';
 
 const icons = { clientNudge: RefreshCw, clientClose: Unplug };
 

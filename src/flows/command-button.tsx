@@ -1,10 +1,10 @@
-import type { Command } from '../domain/actions/commands/command';
-import { useMayRun } from '../state/sign-in/use-person';
-import { Button } from '../ui/button';
-import { useTranslation } from '../ui/translate';
-import { commandMessageKey } from '../widgets/command-text';
-import { useOpenCommand } from './open-command';
-import type { TargetOption } from './target-choice';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { useMayRun } from '#state/sign-in/use-person.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { commandMessageKey } from '#widgets/command-text.ts';
+import { useOpenCommand } from './open-command.ts';
+import type { TargetOption } from './target-choice.tsx';
 
 export interface CommandButtonProps {
   /** `null` if not available now. */

@@ -1,13 +1,13 @@
-import type { Command } from '../domain/actions/commands/command';
-import { literal } from '../text/literal';
-import { Button } from '../ui/button';
-import { Dialog } from '../ui/dialog';
-import { useTranslation } from '../ui/translate';
-import { commandMessageKey } from '../widgets/command-text';
-import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
-import { ConfirmationFields } from './confirmation-fields';
-import { TargetChoice, type TargetOption } from './target-choice';
-import { useCommandRun } from './use-command-run';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { commandMessageKey } from '#widgets/command-text.ts';
+import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts.tsx';
+import { ConfirmationFields } from './confirmation-fields.tsx';
+import { TargetChoice, type TargetOption } from './target-choice.tsx';
+import { useCommandRun } from './use-command-run.ts';
 
 export interface CommandDialogProps {
   readonly initial: Command;

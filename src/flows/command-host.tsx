@@ -1,17 +1,19 @@
 import { useLocation } from '@tanstack/react-router';
 import { lazy, Suspense, useState, type PropsWithChildren } from 'react';
-import { isRebuild } from '../domain/actions/commands/rebuild';
-import { OpenCommand, type OpenedDialog } from './open-command';
+import { isRebuild } from '#domain/actions/commands/rebuild.ts';
+import { OpenCommand, type OpenedDialog } from './open-command.ts';
 
-const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));
-const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
-const VerifyDialog = lazy(async () => ({ default: (await import('./verification/verify-dialog')).VerifyDialog }));
-const ResendDialog = lazy(async () => ({ default: (await import('./failures/resend-dialog')).ResendDialog }));
+const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog.tsx')).CommandDialog }));
+const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog.tsx')).RepairDialog }));
+const VerifyDialog = lazy(async () => ({ default: (await import('./verification/verify-dialog.tsx')).VerifyDialog }));
+const ResendDialog = lazy(async () => ({ default: (await import('./failures/resend-dialog.tsx')).ResendDialog }));
 const SchemasDialog = lazy(async () => ({
-  default: (await import('./messages/protobuf/schemas-dialog')).SchemasDialog,
+  default: (await import('./messages/protobuf/schemas-dialog.tsx')).SchemasDialog,
 }));
-const KeepDialog = lazy(async () => ({ default: (await import('./failures/keep-dialog')).KeepDialog }));
-const HandoverDialog = lazy(async () => ({ default: (await import('./handovers/handover-dialog')).HandoverDialog }));
+const KeepDialog = lazy(async () => ({ default: (await import('./failures/keep-dialog.tsx')).KeepDialog }));
+const HandoverDialog = lazy(async () => ({
+  default: (await import('./handovers/handover-dialog.tsx')).HandoverDialog,
+}));
 
 /**
  * Hosts the dialog of the last opened command. The row or page that opened it cannot own it: they disappear with

@@ -1,27 +1,27 @@
-import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
-import { deepEqual } from '../domain/base/equality';
-import type { OpError } from '../domain/session/access/errors';
-import type { Result } from '../lib/result';
-import { useAccountNames } from '../state/account/use-account-names';
-import { useStatus } from '../state/engine/use-engine-state';
-import { useMayRemove } from '../state/sign-in/use-person';
-import { Notice } from '../ui/notice';
-import { Skeleton } from '../ui/skeleton';
-import { useTranslation, type Translate } from '../ui/translate';
-import { commandMessageKey } from '../widgets/command-text';
-import { describeServiceRefusal } from '../widgets/service-refusal';
-import { nameInWidth } from '../widgets/text-width';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { useMayRemove } from '#state/sign-in/use-person.ts';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { commandMessageKey } from '#widgets/command-text.ts';
+import { describeServiceRefusal } from '#widgets/service-refusal.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
 import {
   commandTargetName,
   confirmationPrompt,
   confirmationText,
   describeCommandResult,
   describeRescueResponses,
-} from './command-text';
-import { GuardedButton } from './guard/guarded-button';
-import { commandQuestion } from './guard/questions';
-import { PlanView } from './plan-view';
-import { isTypedAs, type TypedConfirmation } from './typed-confirmation';
+} from './command-text.ts';
+import { GuardedButton } from './guard/guarded-button.tsx';
+import { commandQuestion } from './guard/questions.ts';
+import { PlanView } from './plan-view.tsx';
+import { isTypedAs, type TypedConfirmation } from './typed-confirmation.ts';
 
 /** Shows the plan, or a placeholder while it loads. */
 export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, OpError> | null }) {

@@ -1,13 +1,13 @@
-import type { Effect, Outcome, Plan } from '../domain/actions/commands/command';
-import { subjectOf } from '../domain/actions/commands/subject';
-import { streamPlace } from '../domain/base/ids';
-import type { OpError } from '../domain/session/access/errors';
-import type { Result } from '../lib/result';
-import { literal } from '../text/literal';
-import type { Tone } from '../ui/tone';
-import type { Translate } from '../ui/translate';
-import { describeOutcome, targetText } from '../widgets/command-text';
-import { describeServiceRefusal } from '../widgets/service-refusal';
+import type { Effect, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import { literal } from '#text/literal.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeOutcome, targetText } from '#widgets/command-text.ts';
+import { describeServiceRefusal } from '#widgets/service-refusal.ts';
 
 /** What the confirm button names: the command's subject, or the part of it that changes. `null`: no leader is known. */
 export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'basis'>): string | null {

@@ -1,10 +1,10 @@
-import type { Plan } from '../domain/actions/commands/command';
-import { TextField } from '../ui/field';
-import { useTranslation } from '../ui/translate';
-import { AuditOutageNotice } from './audit-outage';
-import { isBlocked } from './blocked';
-import { confirmationPrompt, confirmationText } from './command-text';
-import type { TypedConfirmation } from './typed-confirmation';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AuditOutageNotice } from './audit-outage.tsx';
+import { isBlocked } from './blocked.ts';
+import { confirmationPrompt, confirmationText } from './command-text.ts';
+import type { TypedConfirmation } from './typed-confirmation.ts';
 
 export interface ConfirmationFieldsProps {
   readonly plan: Plan;

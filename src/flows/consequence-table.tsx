@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
-import type { LostStream } from '../domain/actions/commands/command';
-import { useTranslation } from '../ui/translate';
-import { AccountPrefix } from '../widgets/account-prefix';
-import { Name } from '../widgets/name';
-import { consequenceKinds, type ConsequenceKind, type Consequences } from './consequences';
+import type { LostStream } from '#domain/actions/commands/command.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Name } from '#widgets/name.tsx';
+import { consequenceKinds, type ConsequenceKind, type Consequences } from './consequences.ts';
 
 const inks: Readonly<Record<ConsequenceKind, string>> = {
   lost: 'text-crit-ink',

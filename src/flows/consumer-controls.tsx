@@ -1,18 +1,18 @@
-import type { Command } from '../domain/actions/commands/command';
-import { pauseSince, resetSince } from '../domain/actions/preconditions/min-versions';
-import type { Count } from '../domain/base/count';
-import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
-import type { ConsumerModel } from '../domain/cluster/model/cluster-model';
-import { consumerActionHref, consumerActions, type ConsumerActionId } from '../state/actions/asset-actions';
-import { useServers } from '../state/cluster/use-rows';
-import { useClusterKey } from '../state/use-page-search';
-import { useTranslation } from '../ui/translate';
-import { useNow } from '../ui/use-now';
-import { ActionMenu, type ActionHandler } from './action-menu';
-import { CommandButton } from './command-button';
-import { useOpenCommand } from './open-command';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { pauseSince, resetSince } from '#domain/actions/preconditions/min-versions.ts';
+import type { Count } from '#domain/base/count.ts';
+import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { compareVersions, lowestVersion, type Version } from '#domain/base/version.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumerActionHref, consumerActions, type ConsumerActionId } from '#state/actions/asset-actions.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { ActionMenu, type ActionHandler } from './action-menu.tsx';
+import { CommandButton } from './command-button.tsx';
+import { useOpenCommand } from './open-command.ts';
 
 const hour = 3_600_000;
 

@@ -1,11 +1,11 @@
-import type { CopyRisk, StreamAtRisk } from '../domain/actions/preconditions/copy-risk';
-import { detourObstacle } from '../domain/actions/preconditions/detour';
-import type { StreamKey } from '../domain/base/ids';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { useStream } from '../state/cluster/use-streams';
-import { nameList } from '../text/name-list';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import type { CopyRisk, StreamAtRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { detourObstacle } from '#domain/actions/preconditions/detour.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { nameList } from '#text/name-list.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Maximum streams named for each risk; the rest are counted. */
 const maxNamesShown = 6;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Command, Effect } from '../domain/actions/commands/command';
+import type { Command, Effect } from '#domain/actions/commands/command.ts';
 import {
   accountId,
   consumerKey,
@@ -8,10 +8,10 @@ import {
   serverName,
   streamKey,
   streamName,
-} from '../domain/base/ids';
-import { localMs, serverMs } from '../domain/base/time';
-import { englishTranslator } from '../testing/messages';
-import { describeEffect } from './effect-text';
+} from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { describeEffect } from './effect-text.ts';
 
 const domain = domainName('');
 const consumer = consumerKey(streamKey(domain, accountId('APP'), streamName('S')), consumerName('C'));

@@ -1,15 +1,15 @@
-import { unloadedAccountsMarker, type Plan } from '../domain/actions/commands/command';
-import { type ServerName } from '../domain/base/ids';
-import { isLeafNode } from '../domain/cluster/model/client-list';
-import { formatBytes, formatCount, formatDuration, unknownText } from '../text/format';
-import { literal } from '../text/literal';
-import { formatList } from '../text/locale';
-import type { Translate } from '../ui/translate';
-import { targetText } from '../widgets/command-text';
-import { describeAssetEffect } from './asset-effect-text';
-import type { Consequences } from './consequences';
-import { describeLostPositions, describeSideEffect } from './removal-text';
-import { nameList } from '../text/name-list';
+import { unloadedAccountsMarker, type Plan } from '#domain/actions/commands/command.ts';
+import { type ServerName } from '#domain/base/ids.ts';
+import { isLeafNode } from '#domain/cluster/model/client-list.ts';
+import { formatBytes, formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { targetText } from '#widgets/command-text.ts';
+import { describeAssetEffect } from './asset-effect-text.ts';
+import type { Consequences } from './consequences.ts';
+import { describeLostPositions, describeSideEffect } from './removal-text.ts';
+import { nameList } from '#text/name-list.ts';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { IntendRequest, WithdrawIntentRequest } from '../domain/cluster/diagnosis/incident';
-import { useEngine } from '../state/engine/engine-context';
-import { joinSentences } from '../text/locale';
-import { Button } from '../ui/button';
-import { useTranslation } from '../ui/translate';
+import type { IntendRequest, WithdrawIntentRequest } from '#domain/cluster/diagnosis/incident.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Marks a finding as intended, or withdraws that. Neither changes the cluster. */
 export function IntentButton({ request }: { readonly request: IntendRequest | WithdrawIntentRequest }) {

@@ -1,20 +1,20 @@
 import { useId, useState, type ReactNode, type SubmitEvent } from 'react';
-import type { Finding } from '../domain/cluster/diagnosis/finding';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
 import {
   maxReasonLength,
   type Incident,
   type RecognitionRequest,
   type TriageRequest,
-} from '../domain/cluster/diagnosis/incident';
-import { openLossOf, openQuestionOf } from '../domain/cluster/diagnosis/lasting';
-import { useEngine } from '../state/engine/engine-context';
-import { describeFinding } from '../text/findings/finding-text';
-import { joinSentences } from '../text/locale';
-import { Button } from '../ui/button';
-import { RadioField } from '../ui/choice-field';
-import { Dialog } from '../ui/dialog';
-import { TextField } from '../ui/field';
-import { useTranslation } from '../ui/translate';
+} from '#domain/cluster/diagnosis/incident.ts';
+import { openLossOf, openQuestionOf } from '#domain/cluster/diagnosis/lasting.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { RadioField } from '#ui/choice-field.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Says whether the cluster was rebuilt, and after that closes the incident about its loss. Neither changes the cluster. */
 export function LossActions({ incident }: { readonly incident: Incident }) {

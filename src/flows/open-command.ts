@@ -1,10 +1,10 @@
-import type { TypeRule } from '../domain/messages/protobuf/schemas';
-import type { ResendSource } from '../domain/failures/resend';
+import type { TypeRule } from '#domain/messages/protobuf/schemas.ts';
+import type { ResendSource } from '#domain/failures/resend.ts';
 import { createContext, useContext } from 'react';
-import type { Command } from '../domain/actions/commands/command';
-import type { StreamKey, AccountId } from '../domain/base/ids';
-import type { HandoverTask } from '../domain/handovers/handover';
-import type { TargetOption } from './target-choice';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { StreamKey, AccountId } from '#domain/base/ids.ts';
+import type { HandoverTask } from '#domain/handovers/handover.ts';
+import type { TargetOption } from './target-choice.tsx';
 
 /** The command whose dialog is open. */
 interface OpenedCommand {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Plan } from '../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import type { Removal } from '../domain/base/removal';
-import { localMs } from '../domain/base/time';
-import { englishTranslator } from '../testing/messages';
-import { confirmationText } from './command-text';
-import { describeEffect } from './effect-text';
-import { commandQuestion } from './guard/questions';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import { localMs } from '#domain/base/time.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { confirmationText } from './command-text.ts';
+import { describeEffect } from './effect-text.ts';
+import { commandQuestion } from './guard/questions.ts';
 
 const consumer = consumerKey(streamKey(domainName(''), accountId('APP'), streamName('S')), consumerName('C'));
 const reset: Plan = {

@@ -1,9 +1,9 @@
-import type { Plan } from '../domain/actions/commands/command';
-import { consumerPlace } from '../domain/base/ids';
-import type { Removal } from '../domain/base/removal';
-import { formatCount } from '../text/format';
-import { nameList } from '../text/name-list';
-import type { Translate } from '../ui/translate';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { consumerPlace } from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import { formatCount } from '#text/format.ts';
+import { nameList } from '#text/name-list.ts';
+import type { Translate } from '#ui/translate.ts';
 
 const maxNamesShown = 12;
 

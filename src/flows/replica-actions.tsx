@@ -1,8 +1,8 @@
-import { isChanging } from '../domain/actions/preconditions/group';
-import type { ServerName } from '../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import { CommandButton } from './command-button';
-import { useReplicaTargets } from './replica-targets';
+import { isChanging } from '#domain/actions/preconditions/group.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { CommandButton } from './command-button.tsx';
+import { useReplicaTargets } from './replica-targets.ts';
 
 export interface ReplicaActionsProps {
   readonly stream: StreamModel;

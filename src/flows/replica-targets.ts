@@ -1,9 +1,9 @@
-import type { ServerName } from '../domain/base/ids';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { literal } from '../text/literal';
-import { joinFacts } from '../text/locale';
-import { useTranslation, type Translate } from '../ui/translate';
-import type { TargetOption } from './target-choice';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import type { TargetOption } from './target-choice.tsx';
 
 /** A selectable server, labelled with its status. */
 export function serverTarget(t: Translate, server: ServerName, statusLabel: string): TargetOption {

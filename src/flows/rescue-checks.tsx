@@ -1,5 +1,5 @@
-import { rescueChecks, type Command } from '../domain/actions/commands/command';
-import { useTranslation } from '../ui/translate';
+import { rescueChecks, type Command } from '#domain/actions/commands/command.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 type RescueChecksCommand = Extract<Command, { kind: 'metaRescue' }>;
 

@@ -1,13 +1,13 @@
-import { ResendDialog } from './failures/resend-dialog';
-import { compareStreams } from '../domain/cluster/model/stream-order';
-import { isBulk, isHandover, isStepDone, phaseOfRun, type Run } from '../domain/runs/run';
-import { useStreams } from '../state/cluster/use-streams';
-import { useRows } from '../state/engine/use-topic';
-import { BulkDialog } from './bulk/bulk-dialog';
-import { HandoverDialog } from './handovers/handover-dialog';
-import { LeadersDialog } from './leaders/leaders-dialog';
-import { SpreadDialog } from './spread/spread-dialog';
-import { VerifyDialog } from './verification/verify-dialog';
+import { ResendDialog } from './failures/resend-dialog.tsx';
+import { compareStreams } from '#domain/cluster/model/stream-order.ts';
+import { isBulk, isHandover, isStepDone, phaseOfRun, type Run } from '#domain/runs/run.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { BulkDialog } from './bulk/bulk-dialog.tsx';
+import { HandoverDialog } from './handovers/handover-dialog.tsx';
+import { LeadersDialog } from './leaders/leaders-dialog.tsx';
+import { SpreadDialog } from './spread/spread-dialog.tsx';
+import { VerifyDialog } from './verification/verify-dialog.tsx';
 
 /** Plans what a run has left anew, to be confirmed again: the streams and the leaders may have changed since. */
 export function ResumeRun({ run, onClose }: { readonly run: Run; readonly onClose: () => void }) {

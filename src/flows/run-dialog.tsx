@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import type { RunControl } from '../domain/runs/run';
-import { Button } from '../ui/button';
-import { Dialog } from '../ui/dialog';
-import { useTranslation } from '../ui/translate';
-import { GuardedButton, type GuardedButtonProps } from './guard/guarded-button';
+import type { RunControl } from '#domain/runs/run.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { GuardedButton, type GuardedButtonProps } from './guard/guarded-button.tsx';
 
 export interface RunDialogProps {
   readonly title: string;

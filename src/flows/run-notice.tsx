@@ -1,6 +1,6 @@
-import type { SequenceProgress } from '../state/actions/use-sequence';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import type { SequenceProgress } from '#state/actions/use-sequence.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Says that a run goes on without its panel, or why this page cannot show it. */
 export function RunNotice({ run }: { readonly run: SequenceProgress | null }) {

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import type { StreamKey } from '../domain/base/ids';
-import { useStream } from '../state/cluster/use-streams';
-import { useClusterKey } from '../state/use-page-search';
-import { paths } from '../text/paths';
-import { ButtonLink } from '../ui/button';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Notice above a stream's screen when the stream no longer exists. */
 export function StreamGone({ stream }: { readonly stream: StreamKey }) {

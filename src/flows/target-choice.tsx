@@ -1,13 +1,13 @@
-import type { Command, LeaderPlacement, PeerTarget, Plan } from '../domain/actions/commands/command';
-import type { ServerName } from '../domain/base/ids';
-import { maxStreamReplicas } from '../domain/cluster/raft/quorum';
-import { literal } from '../text/literal';
-import { Select, type Option } from '../ui/field';
-import { useTranslation, type Translate } from '../ui/translate';
-import { targetText } from '../widgets/command-text';
-import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice';
-import { nameList } from '../text/name-list';
-import { RescueChecks } from './rescue-checks';
+import type { Command, LeaderPlacement, PeerTarget, Plan } from '#domain/actions/commands/command.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
+import { literal } from '#text/literal.ts';
+import { Select, type Option } from '#ui/field.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { targetText } from '#widgets/command-text.ts';
+import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice.tsx';
+import { nameList } from '#text/name-list.ts';
+import { RescueChecks } from './rescue-checks.tsx';
 
 /** A server that a command can target. */
 export interface TargetOption {

@@ -1,16 +1,16 @@
 import { useId, useState, type ReactNode, type SubmitEvent } from 'react';
-import { localMs, type DurationMs } from '../domain/base/time';
-import { maxReasonLength, type Incident, type TriageDecision } from '../domain/cluster/diagnosis/incident';
-import { needsPerson } from '../domain/cluster/diagnosis/lasting';
-import { useEngine } from '../state/engine/engine-context';
-import { formatDuration } from '../text/format';
-import { formatMoment, joinSentences } from '../text/locale';
-import { Button } from '../ui/button';
-import { Dialog } from '../ui/dialog';
-import { Select, TextField } from '../ui/field';
-import { Menu } from '../ui/menu';
-import { useTranslation } from '../ui/translate';
-import { useNow } from '../ui/use-now';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { maxReasonLength, type Incident, type TriageDecision } from '#domain/cluster/diagnosis/incident.ts';
+import { needsPerson } from '#domain/cluster/diagnosis/lasting.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { formatDuration } from '#text/format.ts';
+import { formatMoment, joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { Menu } from '#ui/menu.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
 
 const hour: DurationMs = 3_600_000;
 const day: DurationMs = 24 * hour;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Command, Plan } from '../domain/actions/commands/command';
-import { domainName, serverName } from '../domain/base/ids';
-import { isTypedAs, withAcceptedLoss } from './typed-confirmation';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { isTypedAs, withAcceptedLoss } from './typed-confirmation.ts';
 
 const target = { kind: 'server', name: serverName('n5') } as const;
 const command: Command = {

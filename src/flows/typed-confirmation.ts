@@ -1,6 +1,6 @@
-import type { Command, Plan } from '../domain/actions/commands/command';
-import { literal } from '../text/literal';
-import { confirmationText } from './command-text';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { literal } from '#text/literal.ts';
+import { confirmationText } from './command-text.ts';
 
 /** The text that the user typed to confirm. */
 export interface TypedConfirmation {

@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import { deepEqual } from '../domain/base/equality';
-import type { OpError } from '../domain/session/access/errors';
-import type { Result } from '../lib/result';
-import { useCommand, usePlan } from '../state/actions/use-command';
-import { nothingTyped, withAcceptedLoss, type TypedConfirmation } from './typed-confirmation';
+import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import { useCommand, usePlan } from '#state/actions/use-command.ts';
+import { nothingTyped, withAcceptedLoss, type TypedConfirmation } from './typed-confirmation.ts';
 
 type CommandRunPhase =
   | { readonly kind: 'plan' }

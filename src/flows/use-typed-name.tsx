@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { literal } from '../text/literal';
-import { TextField } from '../ui/field';
-import { useTranslation } from '../ui/translate';
-import { isTypedAs } from './typed-confirmation';
+import { literal } from '#text/literal.ts';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { isTypedAs } from './typed-confirmation.ts';
 
 /** The field in which a removal is confirmed by typing a name, and why its button is refused until then. */
 export function useTypedName(name: string) {

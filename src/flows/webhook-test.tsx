@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { DurationMs } from '../domain/base/time';
-import { requestWebhook } from '../state/service/use-webhook';
-import { Button } from '../ui/button';
-import { useTranslation } from '../ui/translate';
+import type { DurationMs } from '#domain/base/time.ts';
+import { requestWebhook } from '#state/service/use-webhook.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Longer than the service waits for the receiver (ms). */
 const timeout: DurationMs = 15_000;

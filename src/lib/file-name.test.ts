@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
-import { fileName } from './file-name';
+import { fc, test } from '#testing/property.ts';
+import { fileName } from './file-name.ts';
 
 it.each(['ORDERS-1.tar', 'отчёт.txt', '订单 (1).csv', '$G', '🚀'])('%s stays as it is', (name) => {
   expect(fileName(name)).toBe(name);

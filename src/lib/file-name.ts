@@ -1,4 +1,4 @@
-import { fingerprint } from './fingerprint';
+import { fingerprint } from './fingerprint.ts';
 
 /** What cannot be seen, and what a file system refuses or a browser replaces. */
 const unsafe = /(?:[\p{C}\p{DI}<>:"/\\|?*%~]|[^\S ]| (?= ))+|^[. ]+|[. ]$/gu;

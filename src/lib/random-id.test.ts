@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { randomId } from './random-id';
+import { randomId } from './random-id.ts';
 
 describe('a random ID', () => {
   it('is a single token of 32 hex digits and differs each time', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { matcherOf } from './typed-text';
+import { matcherOf } from './typed-text.ts';
 
 it.each([
   ['a\\u200bb', 'A\u200bB', true],

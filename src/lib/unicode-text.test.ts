@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { unicodeText } from './unicode-text';
+import { unicodeText } from './unicode-text.ts';
 
 const text = '{"description": "München, Gebäude 4 €"}';
 const utf16 = (what: string) => new Uint8Array(Uint16Array.from(what, (one) => one.charCodeAt(0)).buffer);

@@ -1,8 +1,8 @@
-import { mount, type MountedConsole, type MountOptions } from './mount';
-import type { AuditEvent, Edge, EmbedError, Locale, Navigated, EmbedScope, Status, EmbedTheme } from './protocol';
+import { mount, type MountedConsole, type MountOptions } from './mount.ts';
+import type { AuditEvent, Edge, EmbedError, Locale, Navigated, EmbedScope, Status, EmbedTheme } from './protocol.ts';
 
-export * from './mount';
-export type * from './protocol';
+export * from './mount.ts';
+export type * from './protocol.ts';
 
 /** `<conclave-console src scopes theme accent density lang time-zone route link-base chrome auto-height servers label>`. */
 export interface ConclaveConsoleElement extends HTMLElement, Omit<MountedConsole, 'focus' | 'destroy'> {

@@ -15,7 +15,7 @@ import type {
   Token,
   TokenError,
   TokenRequest,
-} from './protocol';
+} from './protocol.ts';
 
 export interface MountOptions {
   /** Conclave's base URL: https, or http on loopback. */

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { heldSession } from '../testing/engine/held-session';
-import { fakeClock } from '../testing/fakes/fake-clock';
-import { generateCluster } from '../testing/scripted-server/cluster';
-import { auditRoute } from './audit-route';
+import { heldSession } from '#testing/engine/held-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { auditRoute } from './audit-route.ts';
 
 it('a wall that is revoked before a read-only service has reached its cluster gets its entry then', async () => {
   const clock = fakeClock();

@@ -1,12 +1,12 @@
-import { AccountConnections } from '../commands/account-connections';
-import { openEntry } from '../commands/audit/operation-entry';
-import type { AuditRule } from '../contract/audit-rule';
-import { ruleOf } from '../contract/contract';
-import type { routesContract } from '../contract/features/routes';
-import type { DurationMs } from '../domain/base/time';
-import type { Person } from '../domain/session/access/roles';
-import { ActionsModule } from '../engine/modules/actions/module';
-import type { SessionHolder } from '../engine/session/session-holder';
+import { AccountConnections } from '#commands/account-connections.ts';
+import { openEntry } from '#commands/audit/operation-entry.ts';
+import type { AuditRule } from '#contract/audit-rule.ts';
+import { ruleOf } from '#contract/contract.ts';
+import type { routesContract } from '#contract/features/routes.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
 
 /** How often an entry looks for the session that it waits for (ms). */
 const sessionCheck: DurationMs = 1000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { readCommandLine } from './command-line';
-import { usage } from './usage';
+import { readCommandLine } from './command-line.ts';
+import { usage } from './usage.ts';
 
 describe('the command line', () => {
   it('serves on the default port without arguments', () => {

@@ -1,15 +1,15 @@
 import { parseArgs } from 'node:util';
-import { err, ok, type Result } from '../lib/result';
-import { formatList } from '../text/locale';
-import { accessOptions } from './access/options';
-import { readPeopleCommand, type PeopleCommand } from './access/people-command';
-import type { StartFailure } from './failure';
-import { readHeadersCommand, type HeadersCommand } from './headers-command';
-import { logFormats, type LogFormat } from './log/log-line';
-import { nearest } from './nearest';
-import { readStateCommand, type StateCommand } from './state-command';
-import { defaultPort } from './usage';
-import { namingVariables, variableArguments, variableDoubts, variableOf } from './variables';
+import { err, ok, type Result } from '#lib/result.ts';
+import { formatList } from '#text/locale.ts';
+import { accessOptions } from './access/options.ts';
+import { readPeopleCommand, type PeopleCommand } from './access/people-command.ts';
+import type { StartFailure } from './failure.ts';
+import { readHeadersCommand, type HeadersCommand } from './headers-command.ts';
+import { logFormats, type LogFormat } from './log/log-line.ts';
+import { nearest } from './nearest.ts';
+import { readStateCommand, type StateCommand } from './state-command.ts';
+import { defaultPort } from './usage.ts';
+import { namingVariables, variableArguments, variableDoubts, variableOf } from './variables.ts';
 
 const text = { type: 'string' } as const;
 const options = {

@@ -1,15 +1,15 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { askApp, createStream, publishAsApp } from '../testing/account-api';
-import { valueOf } from '../testing/nats-home';
-import { startSharedService } from '../testing/shared-service';
-import { temporaryFolder } from '../testing/state-folder';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { startSharedService } from '#testing/shared-service.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 

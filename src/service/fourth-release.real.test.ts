@@ -1,16 +1,16 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import type { Handover } from '../domain/handovers/handover';
-import { askApp, publishAsApp } from '../testing/account-api';
-import { failureQuery } from '../testing/engine/failing';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Handover } from '#domain/handovers/handover.ts';
+import { askApp, publishAsApp } from '#testing/account-api.ts';
+import { failureQuery } from '#testing/engine/failing.ts';
 import {
   auditEntries,
   documentOf,
@@ -19,11 +19,11 @@ import {
   releasedPath,
   soonAfter,
   streamsIn,
-} from '../testing/fourth-release';
-import { valueOf } from '../testing/nats-home';
-import { clusterWith } from '../testing/released';
-import { contexts, copyOfRelease, expectRows, proxied, serve } from '../testing/released-service';
-import { startSharedService } from '../testing/shared-service';
+} from '#testing/fourth-release.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { clusterWith } from '#testing/released.ts';
+import { contexts, copyOfRelease, expectRows, proxied, serve } from '#testing/released-service.ts';
+import { startSharedService } from '#testing/shared-service.ts';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 

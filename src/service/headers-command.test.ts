@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { temporaryFolder } from '../testing/state-folder';
-import { printHeaders, type HeadersCommand } from './headers-command';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { printHeaders, type HeadersCommand } from './headers-command.ts';
 
 function print(webServer: HeadersCommand['webServer'], config: object, warn = vi.fn<(text: string) => void>()) {
   const file = join(temporaryFolder(), 'config.json');

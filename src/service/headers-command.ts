@@ -1,8 +1,8 @@
-import { streamingOrigins } from '../domain/session/installation/streaming-setting.ts';
-import { err, ok, type Result } from '../lib/result';
-import type { StartFailure } from './failure';
+import { streamingOrigins } from '#domain/session/installation/streaming-setting.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from './failure.ts';
 import { framePath, sdkPath, securityHeaders } from './http/headers.ts';
-import { readConfigFile } from './settings';
+import { readConfigFile } from './settings.ts';
 
 type HeaderSet = Readonly<Record<string, string>>;
 /** Prints the headers of all responses, and those of the files that have others. */

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { temporaryFolder } from '../testing/state-folder';
-import { knownServers } from './known-servers';
-import { replacementsDone } from './state/put-file';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { knownServers } from './known-servers.ts';
+import { replacementsDone } from './state/put-file.ts';
 
 const configured = ['nats://n1:4222'];
 const unknown = { wereReached: false, remembered: [] };

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { AdvertisedServers } from './nats/service-transport';
-import { readJsonFile } from './state/json-file';
-import { replaceFile } from './state/replace-file';
+import type { AdvertisedServers } from './nats/service-transport.ts';
+import { readJsonFile } from './state/json-file.ts';
+import { replaceFile } from './state/replace-file.ts';
 
 const stored = v.object({ configured: v.string(), advertised: v.array(v.string()) });
 

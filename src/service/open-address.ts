@@ -1,20 +1,20 @@
 import { access, constants, stat, statfs } from 'node:fs/promises';
-import { err, ok, type Result } from '../lib/result';
-import { isName, nameRule, ownerGrant, type Grant } from './access/grant';
-import { readAccount, readRole } from './access/options';
-import { addressWithCode, oneTimeCodes } from './access/secrets';
-import { homeOf } from './clusters/cluster-folders';
-import { splitLabel } from './clusters/labels';
-import type { StateLocation } from './clusters/service-state';
-import type { ServiceFlags } from './command-line';
-import type { StartFailure } from './failure';
-import { namingServer } from './monitoring/read-monitors';
-import { targetName } from './nats/target';
-import { unusable } from './state/failures';
-import { isDiskFault } from './state/files';
-import { handOver } from './state/hand-over';
-import { putFile } from './state/put-file';
-import { defaultStateFolder, runningAt } from './state/state-folder';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isName, nameRule, ownerGrant, type Grant } from './access/grant.ts';
+import { readAccount, readRole } from './access/options.ts';
+import { addressWithCode, oneTimeCodes } from './access/secrets.ts';
+import { homeOf } from './clusters/cluster-folders.ts';
+import { splitLabel } from './clusters/labels.ts';
+import type { StateLocation } from './clusters/service-state.ts';
+import type { ServiceFlags } from './command-line.ts';
+import type { StartFailure } from './failure.ts';
+import { namingServer } from './monitoring/read-monitors.ts';
+import { targetName } from './nats/target.ts';
+import { unusable } from './state/failures.ts';
+import { isDiskFault } from './state/files.ts';
+import { handOver } from './state/hand-over.ts';
+import { putFile } from './state/put-file.ts';
+import { defaultStateFolder, runningAt } from './state/state-folder.ts';
 
 /** `conclave open`: a new one-time address of a running service. Whoever can write its state folder may have one. */
 export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): Promise<Result<string, StartFailure>> {

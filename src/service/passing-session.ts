@@ -1,26 +1,26 @@
 import { once } from 'node:events';
-import { createCommands } from '../commands/create-commands';
-import { streamPlace } from '../domain/base/ids';
-import type { DurationMs } from '../domain/base/time';
-import type { ApiEcho } from '../domain/cluster/model/api-echo';
-import type { EngineDeps } from '../engine/deps';
-import type { SessionHolder } from '../engine/session/session-holder';
-import { memoryAuditStore } from '../engine/storage/audit-store';
-import { memoryDocumentStore } from '../engine/storage/document-store';
-import { memoryInventoryStore } from '../engine/storage/inventory-store';
-import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
-import { systemClock } from '../engine/system-clock';
-import { err, type Result } from '../lib/result';
-import { sleep } from '../lib/waiting';
-import { formatBytes } from '../text/format';
-import { ClusterSession } from './cluster-session';
-import { readClusters, type ClusterSetup } from './clusters/read-clusters';
-import type { ServiceFlags } from './command-line';
-import type { StartFailure } from './failure';
-import { Monitoring } from './monitoring/monitoring';
-import { serviceTransport } from './nats/service-transport';
-import type { TaskContext } from './task';
-import type { Terminal } from './terminal';
+import { createCommands } from '#commands/create-commands.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ApiEcho } from '#domain/cluster/model/api-echo.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
+import { memoryAuditStore } from '#engine/storage/audit-store.ts';
+import { memoryDocumentStore } from '#engine/storage/document-store.ts';
+import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { err, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { formatBytes } from '#text/format.ts';
+import { ClusterSession } from './cluster-session.ts';
+import { readClusters, type ClusterSetup } from './clusters/read-clusters.ts';
+import type { ServiceFlags } from './command-line.ts';
+import type { StartFailure } from './failure.ts';
+import { Monitoring } from './monitoring/monitoring.ts';
+import { serviceTransport } from './nats/service-transport.ts';
+import type { TaskContext } from './task.ts';
+import type { Terminal } from './terminal.ts';
 
 /** The session of one command. It stores nothing, so it can run beside a service. */
 export function passingSession(setup: ClusterSetup, output: Terminal): ClusterSession {

@@ -1,8 +1,8 @@
-import { err, ok, type Result } from '../lib/result';
-import { decodeText } from '../lib/unicode-text';
-import type { ServiceFlags } from './command-line';
-import type { StartFailure } from './failure';
-import { readSmallFile } from './nats/small-file';
+import { err, ok, type Result } from '#lib/result.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import type { ServiceFlags } from './command-line.ts';
+import type { StartFailure } from './failure.ts';
+import { readSmallFile } from './nats/small-file.ts';
 
 export function readSecret(
   flags: ServiceFlags,

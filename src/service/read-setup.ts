@@ -1,15 +1,15 @@
-import { err, ok, type Result } from '../lib/result';
-import { readAccess, type AccessSetup } from './access/access-setup';
-import { readClusters, type ClusterSetups } from './clusters/read-clusters';
-import type { StateLocation } from './clusters/service-state';
-import type { CommandLine, ServiceFlags } from './command-line';
-import type { StartFailure } from './failure';
-import { newContentTotal, type ContentTotal } from './guard/content-ledger';
-import { readPages } from './http/pages';
-import { stateLocation } from './open-address';
-import { readStandingCode } from './settings';
-import type { Terminal } from './terminal';
-import { readWebhookSetup, type WebhookSetup } from './webhook/setup';
+import { err, ok, type Result } from '#lib/result.ts';
+import { readAccess, type AccessSetup } from './access/access-setup.ts';
+import { readClusters, type ClusterSetups } from './clusters/read-clusters.ts';
+import type { StateLocation } from './clusters/service-state.ts';
+import type { CommandLine, ServiceFlags } from './command-line.ts';
+import type { StartFailure } from './failure.ts';
+import { newContentTotal, type ContentTotal } from './guard/content-ledger.ts';
+import { readPages } from './http/pages.ts';
+import { stateLocation } from './open-address.ts';
+import { readStandingCode } from './settings.ts';
+import type { Terminal } from './terminal.ts';
+import { readWebhookSetup, type WebhookSetup } from './webhook/setup.ts';
 
 /** Everything that the command line names, read and checked. */
 export interface ServiceSetup extends Pick<Program, 'build' | 'script'> {

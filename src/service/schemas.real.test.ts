@@ -1,12 +1,12 @@
-import '../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { accountId } from '../domain/base/ids';
-import { maxDescriptorsLength, noSchemas } from '../domain/messages/protobuf/schemas';
-import { startSharedService } from '../testing/shared-service';
-import { temporaryFolder } from '../testing/state-folder';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { maxDescriptorsLength, noSchemas } from '#domain/messages/protobuf/schemas.ts';
+import { startSharedService } from '#testing/shared-service.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
 
 const [own, foreign] = [accountId('APP'), accountId('ORDERS')];
 

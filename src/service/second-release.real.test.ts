@@ -1,9 +1,9 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { failureQuery } from '../testing/engine/failing';
-import { clusterWith } from '../testing/released';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { failureQuery } from '#testing/engine/failing.ts';
+import { clusterWith } from '#testing/released.ts';
 import {
   bodiesExcept,
   contexts,
@@ -13,8 +13,8 @@ import {
   proxied,
   serve,
   urlOf,
-} from '../testing/released-service';
-import { nodeOf } from '../testing/scripted-server/cluster';
+} from '#testing/released-service.ts';
+import { nodeOf } from '#testing/scripted-server/cluster.ts';
 import {
   auditEntries,
   historyItems,
@@ -22,9 +22,9 @@ import {
   releasedPath,
   releasedText,
   streamsIn,
-} from '../testing/second-release';
-import secrets from '../testing/second-release/secrets.json';
-import { startReceiver } from '../testing/webhook-receiver';
+} from '#testing/second-release.ts';
+import secrets from '#testing/second-release/secrets.json';
+import { startReceiver } from '#testing/webhook-receiver.ts';
 
 const soonAfter = new Date('2026-12-30T11:05:00Z');
 const orders = streamKey(domainName(''), accountId('APP'), streamName('ORDERS'));

@@ -2,9 +2,9 @@ import { EventEmitter } from 'node:events';
 import { MessageChannel } from 'node:worker_threads';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { WebSocket } from 'ws';
-import { linkOver, type ServiceCalls } from './clusters/calls';
-import { renderMetrics } from './metrics/metrics';
-import { maxSilence, ServedCluster } from './served-cluster';
+import { linkOver, type ServiceCalls } from './clusters/calls.ts';
+import { renderMetrics } from './metrics/metrics.ts';
+import { maxSilence, ServedCluster } from './served-cluster.ts';
 
 /** A cluster that takes no call until it is released. */
 function busyCluster() {

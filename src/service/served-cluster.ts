@@ -1,18 +1,18 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { WebSocket } from 'ws';
-import { may } from '../contract/contract';
-import type { AccountId } from '../domain/base/ids';
-import { localMs, type DurationMs } from '../domain/base/time';
-import type { Person } from '../domain/session/access/roles';
-import type { ClusterTag, ListedCluster } from '../domain/session/installation/served-clusters';
-import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './clusters/calls';
-import { unknownState, type ListedState } from './clusters/cluster-list';
-import { AccountSockets } from './http/account-sockets';
-import { lineOver, type PageLine } from './http/page-line';
-import { metricsOf, type ClusterMetrics } from './metrics/metrics';
-import type { ClusterConfig } from './settings';
-import type { LockedFolder } from './state/state-folder';
-import type { Terminal } from './terminal';
+import { may } from '#contract/contract.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { ClusterTag, ListedCluster } from '#domain/session/installation/served-clusters.ts';
+import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './clusters/calls.ts';
+import { unknownState, type ListedState } from './clusters/cluster-list.ts';
+import { AccountSockets } from './http/account-sockets.ts';
+import { lineOver, type PageLine } from './http/page-line.ts';
+import { metricsOf, type ClusterMetrics } from './metrics/metrics.ts';
+import type { ClusterConfig } from './settings.ts';
+import type { LockedFolder } from './state/state-folder.ts';
+import type { Terminal } from './terminal.ts';
 
 /** The state of a cluster whose thread is silent for this long is unknown (ms). Prometheus gives a scrape 10 s. */
 export const maxSilence: DurationMs = 8000;

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { defaultPollLimits } from '../domain/session/installation/poll-limits';
-import type { Result } from '../lib/result';
-import { temporaryFolder } from '../testing/state-folder';
-import type { StartFailure } from './failure';
-import { readSettings, readStandingCode } from './settings';
+import { defaultPollLimits } from '#domain/session/installation/poll-limits.ts';
+import type { Result } from '#lib/result.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import type { StartFailure } from './failure.ts';
+import { readSettings, readStandingCode } from './settings.ts';
 
 function fileWith(content: string): string {
   const file = join(temporaryFolder(), 'file');

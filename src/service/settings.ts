@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
-import type { InstallationSettings } from '../contract/features/sign-in';
+import type { InstallationSettings } from '#contract/features/sign-in.ts';
 import {
   defaults,
   faultsThatMayHideAudit,
   readConfig,
   type InstallationConfig,
-} from '../domain/session/installation/config';
-import type { ConfigFault } from '../domain/session/installation/config-fault';
-import { err, ok, type Result } from '../lib/result';
-import { decodeText } from '../lib/unicode-text';
-import type { StartFailure } from './failure';
+} from '#domain/session/installation/config.ts';
+import type { ConfigFault } from '#domain/session/installation/config-fault.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from './failure.ts';
 
 /** A shorter code could be guessed. */
 const minCodeLength = 22;

@@ -1,22 +1,22 @@
-import { ok, type Result } from '../lib/result';
-import { BrowserSessions } from './access/browser-sessions';
-import { Gate } from './access/gate';
-import { browserTokens } from './access/secrets';
-import { siteOf } from './access/site';
-import { waysForPeople } from './access/ways-in';
-import { openClusters } from './clusters/open-clusters';
-import type { StartFailure } from './failure';
-import { FrameTokens } from './frames/frame-tokens';
-import { frameWay } from './frames/frame-way';
-import { listen } from './http/listen';
-import { PageSockets } from './http/page-sockets';
-import { route } from './http/routes';
-import { AccessLog } from './log/access-log';
-import { openOidc } from './oidc/oidc-way';
-import type { ServiceSetup } from './read-setup';
-import type { Terminal } from './terminal';
-import { wallWay } from './walls/wall-way';
-import { Walls } from './walls/walls';
+import { ok, type Result } from '#lib/result.ts';
+import { BrowserSessions } from './access/browser-sessions.ts';
+import { Gate } from './access/gate.ts';
+import { browserTokens } from './access/secrets.ts';
+import { siteOf } from './access/site.ts';
+import { waysForPeople } from './access/ways-in.ts';
+import { openClusters } from './clusters/open-clusters.ts';
+import type { StartFailure } from './failure.ts';
+import { FrameTokens } from './frames/frame-tokens.ts';
+import { frameWay } from './frames/frame-way.ts';
+import { listen } from './http/listen.ts';
+import { PageSockets } from './http/page-sockets.ts';
+import { route } from './http/routes.ts';
+import { AccessLog } from './log/access-log.ts';
+import { openOidc } from './oidc/oidc-way.ts';
+import type { ServiceSetup } from './read-setup.ts';
+import type { Terminal } from './terminal.ts';
+import { wallWay } from './walls/wall-way.ts';
+import { Walls } from './walls/walls.ts';
 
 export interface RunningService {
   /** Without a trailing slash. */

@@ -1,13 +1,13 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { releasedPath } from '../testing/second-release';
-import { temporaryFolder } from '../testing/state-folder';
-import { readStateCommand, runStateCommand } from './state-command';
-import { HistoryFiles } from './state/history-files';
-import { activityPart } from './state/history-parts';
-import { openStateFolder } from './state/state-folder';
-import { storedClusters } from './state/stored-clusters';
+import { releasedPath } from '#testing/second-release.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { readStateCommand, runStateCommand } from './state-command.ts';
+import { HistoryFiles } from './state/history-files.ts';
+import { activityPart } from './state/history-parts.ts';
+import { openStateFolder } from './state/state-folder.ts';
+import { storedClusters } from './state/stored-clusters.ts';
 
 const [before, current] = ['a6252c80', '31443134'];
 const warn = (text: string) => expect.fail(text);

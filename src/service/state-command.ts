@@ -1,16 +1,16 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readList } from '../domain/actions/expected/documents';
-import { streamsIn } from '../domain/cluster/inventory/inventory';
-import { latestCluster } from '../domain/cluster/known-clusters/known-cluster';
-import { listKind } from '../engine/modules/expected/expected-kinds';
-import { err, ok, type Result } from '../lib/result';
-import type { StartFailure } from './failure';
-import { adoptState } from './state/adopt';
-import { unusable } from './state/failures';
-import { safeName } from './state/safe-name';
-import { openStateFolder, type StateFolder } from './state/state-folder';
-import { storedClusters, type StoredCluster } from './state/stored-clusters';
+import { readList } from '#domain/actions/expected/documents.ts';
+import { streamsIn } from '#domain/cluster/inventory/inventory.ts';
+import { latestCluster } from '#domain/cluster/known-clusters/known-cluster.ts';
+import { listKind } from '#engine/modules/expected/expected-kinds.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from './failure.ts';
+import { adoptState } from './state/adopt.ts';
+import { unusable } from './state/failures.ts';
+import { safeName } from './state/safe-name.ts';
+import { openStateFolder, type StateFolder } from './state/state-folder.ts';
+import { storedClusters, type StoredCluster } from './state/stored-clusters.ts';
 
 export interface StateCommand {
   readonly kind: 'state';

@@ -1,11 +1,11 @@
 /** What the commands that do one thing and exit have in common. */
-import { approximate } from '../domain/base/count';
-import type { DurationMs } from '../domain/base/time';
-import { parseDuration } from '../domain/config/form/units';
-import { err, ok, type Result } from '../lib/result';
-import type { ServiceFlags } from './command-line';
-import type { StartFailure } from './failure';
-import type { Terminal } from './terminal';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { parseDuration } from '#domain/config/form/units.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceFlags } from './command-line.ts';
+import type { StartFailure } from './failure.ts';
+import type { Terminal } from './terminal.ts';
 
 export interface TaskContext {
   readonly env: NodeJS.ProcessEnv;

@@ -1,4 +1,4 @@
-import type { StartFailure } from './failure';
+import type { StartFailure } from './failure.ts';
 
 /** What the log says about a line besides its text. See docs/operate/logs.md. */
 export interface LogFacts extends Readonly<Record<string, string | number | undefined>> {

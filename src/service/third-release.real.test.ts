@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import type { FindingSpell } from '../domain/cluster/diagnosis/finding-log';
-import { systemClock } from '../engine/system-clock';
-import { brokenFields } from '../testing/compatibility';
-import { clusterWith } from '../testing/released';
-import { bodiesExcept, contexts, copyOfRelease, expectRows, proxied, serve } from '../testing/released-service';
-import { nodeOf, streamId } from '../testing/scripted-server/cluster';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { FindingSpell } from '#domain/cluster/diagnosis/finding-log.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { brokenFields } from '#testing/compatibility.ts';
+import { clusterWith } from '#testing/released.ts';
+import { bodiesExcept, contexts, copyOfRelease, expectRows, proxied, serve } from '#testing/released-service.ts';
+import { nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
 import {
   auditEntries,
   documentOf,
@@ -19,12 +19,12 @@ import {
   soonAfter,
   streamsIn,
   textsIn,
-} from '../testing/third-release';
-import secrets from '../testing/third-release/secrets.json';
-import { startReceiver } from '../testing/webhook-receiver';
-import { logFormats, type LogFormat } from './log/log-line';
-import { serviceLog } from './log/service-log';
-import { processTerminal, type Terminal } from './terminal';
+} from '#testing/third-release.ts';
+import secrets from '#testing/third-release/secrets.json';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { logFormats, type LogFormat } from './log/log-line.ts';
+import { serviceLog } from './log/service-log.ts';
+import { processTerminal, type Terminal } from './terminal.ts';
 
 const staging = 'state/clusters/staging';
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));

@@ -1,5 +1,5 @@
-import { defaultReadRate } from '../domain/runs/verification';
-import { accessUsage } from './access/options';
+import { defaultReadRate } from '#domain/runs/verification.ts';
+import { accessUsage } from './access/options.ts';
 
 export const defaultPort = 4280;
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { natsHome, valueOf } from '../testing/nats-home';
-import { readAccess } from './access/access-setup';
-import { readProxies } from './access/addresses';
-import { readClusters } from './clusters/read-clusters';
-import { doubtsAboutVariables, readCommandLine, withItsVariables } from './command-line';
-import { readMonitors } from './monitoring/read-monitors';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { readAccess } from './access/access-setup.ts';
+import { readProxies } from './access/addresses.ts';
+import { readClusters } from './clusters/read-clusters.ts';
+import { doubtsAboutVariables, readCommandLine, withItsVariables } from './command-line.ts';
+import { readMonitors } from './monitoring/read-monitors.ts';
 
 it.each([
   ['', { CONCLAVE_LOG_FORMAT: 'json\r', CONCLAVE_URL: '' }, { 'log-format': 'json' }],

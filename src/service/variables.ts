@@ -1,6 +1,6 @@
-import { err, ok, type Result } from '../lib/result';
-import type { StartFailure } from './failure';
-import { nearest } from './nearest';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from './failure.ts';
+import { nearest } from './nearest.ts';
 
 type OptionKinds = Readonly<Record<string, { readonly type: 'string' | 'boolean'; readonly multiple?: boolean }>>;
 

@@ -1,18 +1,18 @@
-import { accountId, domainName, streamKey, streamName, type StreamKey } from '../domain/base/ids';
-import { defaultReadRate, verdictOf, type StreamVerification } from '../domain/runs/verification';
-import { ActionsModule } from '../engine/modules/actions/module';
-import { VerificationModule } from '../engine/modules/verification/module';
-import type { Modules } from '../engine/session/module';
-import { err, ok, type Result } from '../lib/result';
-import { sleep } from '../lib/waiting';
-import { englishTranslator } from '../text/english';
-import { withLabel } from '../text/locale';
-import { describeComparison, describeHindrance } from '../text/verification';
-import { readClusters } from './clusters/read-clusters';
-import type { ServiceFlags } from './command-line';
-import type { StartFailure } from './failure';
-import { passingSession } from './passing-session';
-import type { TaskContext } from './task';
+import { accountId, domainName, streamKey, streamName, type StreamKey } from '#domain/base/ids.ts';
+import { defaultReadRate, verdictOf, type StreamVerification } from '#domain/runs/verification.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { VerificationModule } from '#engine/modules/verification/module.ts';
+import type { Modules } from '#engine/session/module.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { englishTranslator } from '#text/english.ts';
+import { withLabel } from '#text/locale.ts';
+import { describeComparison, describeHindrance } from '#text/verification.ts';
+import { readClusters } from './clusters/read-clusters.ts';
+import type { ServiceFlags } from './command-line.ts';
+import type { StartFailure } from './failure.ts';
+import { passingSession } from './passing-session.ts';
+import type { TaskContext } from './task.ts';
 
 const exitCodes = { equal: 0, different: 2, notVerifiable: 3 } as const;
 

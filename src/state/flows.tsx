@@ -1,29 +1,29 @@
-import type { BodyStart } from '../domain/messages/bodies/body-start';
-import type { ResendTrouble } from '../domain/failures/resend';
-import { maySendAgain, mayKeepFailures } from '../contract/features/failures';
-import type { OpError } from '../domain/session/access/errors';
-import type { FailureSelection, FailureListing, KeepProblem } from '../domain/failures/listing';
-import type { TrackedMessage } from '../domain/failures/tracked-message';
+import type { BodyStart } from '#domain/messages/bodies/body-start.ts';
+import type { ResendTrouble } from '#domain/failures/resend.ts';
+import { maySendAgain, mayKeepFailures } from '#contract/features/failures.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { FailureSelection, FailureListing, KeepProblem } from '#domain/failures/listing.ts';
+import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
-import { mayRun, runs } from '../contract/command-rights';
-import { asks } from '../contract/contract';
-import { mayStart } from '../contract/job-rights';
+import { mayRun, runs } from '#contract/command-rights.ts';
+import { asks } from '#contract/contract.ts';
+import { mayStart } from '#contract/job-rights.ts';
 
-import type { Command } from '../domain/actions/commands/command';
-import type { ExpectedAsset } from '../domain/actions/expected/rows';
-import type { BucketKind } from '../domain/base/bucket-names';
-import type { AccountId, ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
-import type { Incident, IntendRequest, WithdrawIntentRequest } from '../domain/cluster/diagnosis/incident';
-import type { Client } from '../domain/cluster/model/client-list';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import type { HandoverTask } from '../domain/handovers/handover';
-import type { Run } from '../domain/runs/run';
-import type { AccountReachability } from '../domain/session/access/account-route';
-import type { Lack, Need } from '../domain/session/access/grants';
-import type { StreamingSystem } from '../domain/streaming/system/system';
-import { trust } from './engine/trust';
-import { useIsReadOnly } from './engine/use-engine-state';
-import { useLack, useRights } from './sign-in/use-person';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { ExpectedAsset } from '#domain/actions/expected/rows.ts';
+import type { BucketKind } from '#domain/base/bucket-names.ts';
+import type { AccountId, ConsumerKey, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { Incident, IntendRequest, WithdrawIntentRequest } from '#domain/cluster/diagnosis/incident.ts';
+import type { Client } from '#domain/cluster/model/client-list.ts';
+import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { HandoverTask } from '#domain/handovers/handover.ts';
+import type { Run } from '#domain/runs/run.ts';
+import type { AccountReachability } from '#domain/session/access/account-route.ts';
+import type { Lack, Need } from '#domain/session/access/grants.ts';
+import type { StreamingSystem } from '#domain/streaming/system/system.ts';
+import { trust } from './engine/trust.ts';
+import { useIsReadOnly } from './engine/use-engine-state.ts';
+import { useLack, useRights } from './sign-in/use-person.ts';
 
 /** The actions that a document offers. A read-only document offers none, so pages render no controls. */
 export interface Flows {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { err, ok } from '../lib/result';
-import { readFrameOrigins } from './frame-origins';
+import { err, ok } from '#lib/result.ts';
+import { readFrameOrigins } from './frame-origins.ts';
 
 function read(reply: Response) {
   vi.stubGlobal('fetch', () => Promise.resolve(reply));

@@ -1,6 +1,6 @@
-import type { ConfigFault } from '../domain/session/installation/config-fault';
-import { err, ok, type Result } from '../lib/result';
-import { fetchConfig } from './installation';
+import type { ConfigFault } from '#domain/session/installation/config-fault.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { fetchConfig } from './installation.ts';
 
 /**
  * The origins that may be this page's host, from `config.json`. The service publishes that one setting under the same

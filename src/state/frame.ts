@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Scope } from '../domain/session/access/scopes';
+import type { Scope } from '#domain/session/access/scopes.ts';
 
 /** What the host of this page has set. */
 export interface FrameSettings {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { EngineClient } from './engine/engine-client';
-import { installationSettings, readInstallation } from './installation';
+import type { EngineClient } from './engine/engine-client.ts';
+import { installationSettings, readInstallation } from './installation.ts';
 
 const reported = vi.fn(() => Promise.resolve());
 const engine = { request: reported } as unknown as EngineClient;

@@ -1,16 +1,16 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { InstallationSettings } from '../contract/features/sign-in';
-import type { DurationMs } from '../domain/base/time';
+import type { InstallationSettings } from '#contract/features/sign-in.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import {
   defaults,
   mayHideAudit,
   readConfig,
   type InstallationConfig,
   type ParsedInstallationConfig,
-} from '../domain/session/installation/config';
-import type { ConfigFault } from '../domain/session/installation/config-fault';
-import type { EngineClient } from './engine/engine-client';
+} from '#domain/session/installation/config.ts';
+import type { ConfigFault } from '#domain/session/installation/config-fault.ts';
+import type { EngineClient } from './engine/engine-client.ts';
 
 /** The page does not render without its settings, so it cannot wait long for them (ms). */
 const fetchTimeout: DurationMs = 5000;

@@ -1,10 +1,10 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useCallback, useMemo } from 'react';
-import { sampledRanges, trendRanges, type TimeRange, type TrendRange } from '../domain/cluster/trends/trend';
-import { rangeSearch } from '../text/paths';
-import { readPeriod } from '../text/typed-period';
-import { engineHome } from './engine/engine-home';
-import { useFrame } from './frame';
+import { sampledRanges, trendRanges, type TimeRange, type TrendRange } from '#domain/cluster/trends/trend.ts';
+import { rangeSearch } from '#text/paths.ts';
+import { readPeriod } from '#text/typed-period.ts';
+import { engineHome } from './engine/engine-home.ts';
+import { useFrame } from './frame.ts';
 
 /** `span` is a released name of `range`. */
 const parameters = ['range', 'span', 'from', 'to'];

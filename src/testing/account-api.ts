@@ -1,9 +1,9 @@
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import type { LoginName } from '../../scripts/cluster/accounts.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { retryingPublishOptions } from './new-stream';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { LoginName } from '#scripts/cluster/accounts.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { retryingPublishOptions } from './new-stream.ts';
 
 /**
  * Sends a JetStream API request, such as `STREAM.DELETE.name`, and retries until it is accepted: a new or busy cluster

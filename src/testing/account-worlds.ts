@@ -1,8 +1,8 @@
 import { encodeAccount, encodeOperator, encodeUser, fmtCreds } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser, type KeyPair } from '@nats-io/nkeys';
-import type { Accounts } from '../../scripts/cluster/accounts.ts';
-import type { Credentials } from '../domain/session/access/credentials';
-import { disableAnonymousSnippet } from '../domain/session/access/snippet';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { disableAnonymousSnippet } from '#domain/session/access/snippet.ts';
 
 /** Two JetStream accounts, of which the system account imports only one. */
 export interface AccountSetup {

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
-import type { Finding } from '../domain/cluster/diagnosis/finding';
-import type { Triage } from '../domain/cluster/diagnosis/incident';
-import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
-import { createRules } from '../domain/cluster/diagnosis/rules';
-import type { WebhookLevel } from '../domain/session/installation/webhook-status';
-import { clusterRow } from '../engine/session/cluster-row';
-import { announcementSchema } from '../service/webhook/announcement';
-import { Announcer } from '../service/webhook/announcer';
-import type { WebhookMessage } from '../service/webhook/message';
-import { Reports } from '../service/webhook/reports';
-import { at, TestCluster } from './builders';
-import { Replay } from './replay';
-import type { ClusterState } from './rule-table';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Triage } from '#domain/cluster/diagnosis/incident.ts';
+import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import { createRules } from '#domain/cluster/diagnosis/rules.ts';
+import type { WebhookLevel } from '#domain/session/installation/webhook-status.ts';
+import { clusterRow } from '#engine/session/cluster-row.ts';
+import { announcementSchema } from '#service/webhook/announcement.ts';
+import { Announcer } from '#service/webhook/announcer.ts';
+import type { WebhookMessage } from '#service/webhook/message.ts';
+import { Reports } from '#service/webhook/reports.ts';
+import { at, TestCluster } from './builders.ts';
+import { Replay } from './replay.ts';
+import type { ClusterState } from './rule-table.ts';
 
 const reports = new Reports({ url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' });
 

@@ -1,7 +1,7 @@
-import { accountId, streamName } from '../domain/base/ids';
-import type { Observation } from '../domain/replies/observation';
-import { aCluster, at, peerRow, type TestCluster } from './builders';
-import { fc } from './property';
+import { accountId, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aCluster, at, peerRow, type TestCluster } from './builders.ts';
+import { fc } from './property.ts';
 
 /** One event in the life of a cluster. */
 export type ClusterIncident =

@@ -1,18 +1,18 @@
-import './engine/websocket';
+import './engine/websocket.ts';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../scripts/cluster/version.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { createCommands } from '../commands/create-commands';
-import { unpackCommand } from '../domain/backups/commands';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { NatsCli } from './asset-config/nats-cli';
-import { clientPage, ended, follow, type ClientPage } from './engine/client-page';
-import { operate } from './engine/operate';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { unpackCommand } from '#domain/backups/commands.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { NatsCli } from './asset-config/nats-cli.ts';
+import { clientPage, ended, follow, type ClientPage } from './engine/client-page.ts';
+import { operate } from './engine/operate.ts';
 
 const shelf = streamKey(domainName(''), accountId('APP'), streamName('SHELF'));
 

@@ -1,5 +1,5 @@
-import { crc32c } from '../domain/backups/crc32c';
-import { tarHeader, tarPadding } from '../domain/backups/tar';
+import { crc32c } from '#domain/backups/crc32c.ts';
+import { tarHeader, tarPadding } from '#domain/backups/tar.ts';
 import recorded from './recorded-backups.json' with { type: 'json' };
 
 /** A backup made by a real server: ten of twelve messages, and one consumer. */

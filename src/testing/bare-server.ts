@@ -1,14 +1,14 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
-import { startGuardian } from '../../scripts/cluster/guardian.ts';
-import { choosePorts, releasePort } from '../../scripts/cluster/ports.ts';
-import { identify } from '../../scripts/cluster/process.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../scripts/nats-server/lines.ts';
-import type { HelmPod } from './helm-config';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { startGuardian } from '#scripts/cluster/guardian.ts';
+import { choosePorts, releasePort } from '#scripts/cluster/ports.ts';
+import { identify } from '#scripts/cluster/process.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { HelmPod } from './helm-config.ts';
 
 /** A server with only the flags and the file that it is given: no system user, and no monitoring port. */
 export class BareServer {

@@ -1,6 +1,6 @@
-import { addResult, type BenchResult, type Bounds, type Limit } from '../../scripts/performance/results.ts';
-import { describeResult, verdictOf } from '../../scripts/performance/verdict.ts';
-import { slowness } from '../../scripts/test/machine-speed.ts';
+import { addResult, type BenchResult, type Bounds, type Limit } from '#scripts/performance/results.ts';
+import { describeResult, verdictOf } from '#scripts/performance/verdict.ts';
+import { slowness } from '#scripts/test/machine-speed.ts';
 
 export type { Limit };
 

@@ -1,4 +1,4 @@
-import type { Count } from '../domain/base/count';
+import type { Count } from '#domain/base/count.ts';
 import {
   accountId,
   clusterName,
@@ -8,9 +8,9 @@ import {
   serverName,
   streamName,
   type ServerName,
-} from '../domain/base/ids';
-import { localMs, serverMs, type LocalMs } from '../domain/base/time';
-import { peerIdOf } from '../domain/cluster/raft/peer-id';
+} from '#domain/base/ids.ts';
+import { localMs, serverMs, type LocalMs } from '#domain/base/time.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
 import type {
   AccountDetail,
   JszReply,
@@ -19,13 +19,13 @@ import type {
   ReportedStream,
   ReportedStreamConfig,
   StreamState,
-} from '../domain/replies/jsz';
-import type { Observation, PollRound, RequestKind } from '../domain/replies/observation';
-import type { GroupFacts, MetaFacts, PeerFacts } from '../domain/replies/raft';
-import type { ServerInfo } from '../domain/replies/server';
-import type { HealthError, HealthzReply } from '../domain/replies/servers';
-import type { StatszReply } from '../domain/replies/statsz';
-import { limitsOf } from './server-limits';
+} from '#domain/replies/jsz.ts';
+import type { Observation, PollRound, RequestKind } from '#domain/replies/observation.ts';
+import type { GroupFacts, MetaFacts, PeerFacts } from '#domain/replies/raft.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import type { HealthError, HealthzReply } from '#domain/replies/servers.ts';
+import type { StatszReply } from '#domain/replies/statsz.ts';
+import { limitsOf } from './server-limits.ts';
 
 export const peerOf = (name: string) => peerIdOf(serverName(name));
 

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { defaultMaxAge } from '../domain/actions/commands/action';
-import type { Command } from '../domain/actions/commands/command';
-import { planCommand } from '../domain/actions/rules/actions';
-import { aCluster, at } from './builders';
-import { modelOf } from './replay';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { planCommand } from '#domain/actions/rules/actions.ts';
+import { aCluster, at } from './builders.ts';
+import { modelOf } from './replay.ts';
 
 /** The `nats` CLI command that the console shows when a stream and a server have this name. */
 export function natsCliCommand(name: string, command: Command): string {

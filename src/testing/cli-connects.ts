@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { expect } from 'vitest';
-import { ensureNatsCli } from '../../scripts/nats-cli/ensure.ts';
-import { size } from '../../scripts/test/sizes.ts';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { size } from '#scripts/test/sizes.ts';
 
 /** It takes Go to build, so only `npm run verify` compares with it. */
 const cli = size === 'verify' ? await ensureNatsCli() : null;

@@ -1,6 +1,6 @@
-import { accountId, serverName } from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import type { Client } from '../domain/cluster/model/client-list';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { Client } from '#domain/cluster/model/client-list.ts';
 
 let cids = 0;
 

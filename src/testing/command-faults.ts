@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { size } from '../../scripts/test/sizes.ts';
-import type { Command, Outcome } from '../domain/actions/commands/command';
-import type { CommandFactory } from '../engine/deps';
-import type { TransportError } from '../transport/transport';
-import { commandSession, failing, replyOf } from './command-session';
+import { size } from '#scripts/test/sizes.ts';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import type { CommandFactory } from '#engine/deps.ts';
+import type { TransportError } from '#transport/transport.ts';
+import { commandSession, failing, replyOf } from './command-session.ts';
 
 export type CommandTestSession = Awaited<ReturnType<typeof commandSession>>;
 

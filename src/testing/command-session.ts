@@ -1,20 +1,20 @@
-import { Collector } from '../collect/collector';
-import { IntakeRecording } from '../collect/intake/recording';
-import type { AuditLog } from '../domain/actions/audit/log';
-import type { Command, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
-import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
-import { emptyFacts } from '../domain/cluster/facts/facts';
-import { observe } from '../domain/cluster/facts/observe';
-import { emptyInventory } from '../domain/cluster/inventory/inventory';
-import type { Loss } from '../domain/cluster/losses/loss';
-import type { UserPermissions } from '../domain/replies/servers';
-import type { CommandFactory } from '../engine/deps';
-import { exclusiveRunner } from '../engine/modules/actions/exclusive';
-import { err, ok, type Result } from '../lib/result';
-import type { LinkProblem, Reply, Transport, TransportError } from '../transport/transport';
-import { fakeClock } from './fakes/fake-clock';
-import { fakeTransport } from './fakes/fake-transport';
-import { addStream, generateCluster } from './scripted-server/cluster';
+import { Collector } from '#collect/collector.ts';
+import { IntakeRecording } from '#collect/intake/recording.ts';
+import type { AuditLog } from '#domain/actions/audit/log.ts';
+import type { Command, ConfirmedPlan, Plan } from '#domain/actions/commands/command.ts';
+import { advanceModel, initialModelState, type ModelState } from '#domain/cluster/assembly/model-state.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import type { UserPermissions } from '#domain/replies/servers.ts';
+import type { CommandFactory } from '#engine/deps.ts';
+import { exclusiveRunner } from '#engine/modules/actions/exclusive.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { LinkProblem, Reply, Transport, TransportError } from '#transport/transport.ts';
+import { fakeClock } from './fakes/fake-clock.ts';
+import { fakeTransport } from './fakes/fake-transport.ts';
+import { addStream, generateCluster } from './scripted-server/cluster.ts';
 
 export interface CommandSessionOptions {
   readonly isReadOnly?: boolean;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { brokenFields, brokenStatements } from './compatibility';
+import { brokenFields, brokenStatements } from './compatibility.ts';
 
 it.each([
   [{ items: [{ name: 'b', size: 2, added: true }], next: 'c' }, []],

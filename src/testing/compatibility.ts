@@ -1,5 +1,5 @@
 /** Compares what a release served with what is served today. Additions are allowed; each result lists what broke. */
-import { isRecord } from '../lib/is-record';
+import { isRecord } from '#lib/is-record.ts';
 
 const typeOf = (value: unknown) => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
 

@@ -1,6 +1,6 @@
-import type { ReportedStreamConfig, SourceFacts } from '../domain/replies/jsz';
-import { Watch } from './rule-table';
-import { link, work } from './work-states';
+import type { ReportedStreamConfig, SourceFacts } from '#domain/replies/jsz.ts';
+import { Watch } from './rule-table.ts';
+import { link, work } from './work-states.ts';
 
 interface CopyLabOptions {
   /** `source`: as from 2.15 on, with its position. `older source`: without. */

@@ -1,6 +1,6 @@
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { sampleServers } from './monitoring';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { sampleServers } from './monitoring.ts';
 
 /** Milliseconds. */
 const ackTimeout = 3_000;

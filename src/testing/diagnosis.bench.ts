@@ -1,13 +1,13 @@
-import './engine/websocket';
+import './engine/websocket.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { periods } from '../collect/rounds/periods';
-import { BalancesModule } from '../engine/modules/balances/module';
-import { DiagnosisModule } from '../engine/modules/diagnosis/module';
-import { forWork, report } from './bench-results';
-import { startTestPage } from './engine/test-page';
-import { generateCluster, nodeOf } from './scripted-server/cluster';
-import { startScriptedServer } from './scripted-server/scripted-server';
+import { periods } from '#collect/rounds/periods.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { forWork, report } from './bench-results.ts';
+import { startTestPage } from './engine/test-page.ts';
+import { generateCluster, nodeOf } from './scripted-server/cluster.ts';
+import { startScriptedServer } from './scripted-server/scripted-server.ts';
 
 /** Twice the period of the slow rules, and then some. */
 const rounds = 20;

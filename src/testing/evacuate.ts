@@ -3,12 +3,12 @@ import {
   type Evacuation,
   type EvacuationCluster,
   type EvacuationRun,
-} from '../domain/actions/evacuation/evacuation';
-import { evacuation } from '../domain/actions/evacuation/plan';
-import { domainName, serverName } from '../domain/base/ids';
-import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import { at, type TestCluster } from './builders';
-import { modelOf } from './replay';
+} from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import type { ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { at, type TestCluster } from './builders.ts';
+import { modelOf } from './replay.ts';
 
 const hub = domainName('');
 

@@ -1,20 +1,20 @@
-import './engine/websocket';
+import './engine/websocket.ts';
 import { expect, onTestFinished, test } from 'vitest';
-import { checkList } from '../domain/actions/expected/check';
-import { listDocument, readList, tracesDocument } from '../domain/actions/expected/documents';
-import { editList } from '../domain/actions/expected/edit';
-import { expectedAssets } from '../domain/actions/expected/rows';
-import { SessionHolder } from '../engine/session/session-holder';
-import { memoryAuditStore } from '../engine/storage/audit-store';
-import { memoryDocumentStore } from '../engine/storage/document-store';
-import { memoryInventoryStore } from '../engine/storage/inventory-store';
-import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
-import { systemClock } from '../engine/system-clock';
-import { connectTransport } from '../transport/connect';
-import { report } from './bench-results';
-import { held } from './held-memory';
-import { generateCluster } from './scripted-server/cluster';
-import { startScriptedServer } from './scripted-server/scripted-server';
+import { checkList } from '#domain/actions/expected/check.ts';
+import { listDocument, readList, tracesDocument } from '#domain/actions/expected/documents.ts';
+import { editList } from '#domain/actions/expected/edit.ts';
+import { expectedAssets } from '#domain/actions/expected/rows.ts';
+import { SessionHolder } from '#engine/session/session-holder.ts';
+import { memoryAuditStore } from '#engine/storage/audit-store.ts';
+import { memoryDocumentStore } from '#engine/storage/document-store.ts';
+import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { connectTransport } from '#transport/connect.ts';
+import { report } from './bench-results.ts';
+import { held } from './held-memory.ts';
+import { generateCluster } from './scripted-server/cluster.ts';
+import { startScriptedServer } from './scripted-server/scripted-server.ts';
 
 const streams = 10_000;
 

@@ -1,8 +1,8 @@
-import { criticalSetSteps, type CriticalSets } from '../domain/cluster/failure-impact/critical-sets';
-import type { FailureImpactCluster } from '../domain/cluster/failure-impact/failure-impact';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import { aCluster, type TestCluster } from './builders';
-import { fc } from './property';
+import { criticalSetSteps, type CriticalSets } from '#domain/cluster/failure-impact/critical-sets.ts';
+import type { FailureImpactCluster } from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { aCluster, type TestCluster } from './builders.ts';
+import { fc } from './property.ts';
 
 /** The rows that a page receives for a model. */
 export function rowsOf({ servers, metas, streams, consumers }: ClusterModel): FailureImpactCluster {

@@ -1,7 +1,7 @@
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { localMs, serverMs } from '../domain/base/time';
-import { FailureLedger } from '../domain/failures/ledger';
-import type { FailureReport } from '../domain/failures/tracked-message';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import { FailureLedger } from '#domain/failures/ledger.ts';
+import type { FailureReport } from '#domain/failures/tracked-message.ts';
 
 export const consumerOf = (name: string, account = 'APP', stream = 'S') =>
   consumerKey(streamKey(domainName(''), accountId(account), streamName(stream)), consumerName(name));

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readThreshold, thresholdTable, type ThresholdName } from '../domain/session/installation/thresholds';
+import { readThreshold, thresholdTable, type ThresholdName } from '#domain/session/installation/thresholds.ts';
 
 const diagnosis = new URL('../domain/cluster/diagnosis/', import.meta.url);
 const textsOf = (pattern: RegExp) =>

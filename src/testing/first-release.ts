@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import type { AuditEntry } from '../domain/actions/audit/entry';
-import type { Command } from '../domain/actions/commands/command';
-import type { Inventory } from '../domain/cluster/inventory/inventory';
-import { isRecord } from '../lib/is-record';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { isRecord } from '#lib/is-record.ts';
 
 /** A file written by the first release. See the README in that folder. */
 export function releasedFile(name: string): Buffer<ArrayBuffer> {

@@ -1,4 +1,4 @@
-import { releasedFiles } from './released';
+import { releasedFiles } from './released.ts';
 
 export const { releasedPath, releasedJson, streamsIn, historyItems, auditEntries, documentOf } =
   releasedFiles('fourth-release');

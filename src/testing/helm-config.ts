@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { readYaml } from './asset-config/yaml-reader';
+import { readYaml } from './asset-config/yaml-reader.ts';
 
 /** What Kubernetes would decide for a pod. */
 export interface HelmPod {

@@ -1,23 +1,23 @@
-import type { ClusterRow } from '../contract/features/cluster';
-import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
-import { FindingLog } from '../domain/cluster/diagnosis/finding-log';
-import type { HistoryQuery } from '../domain/cluster/model/history-query';
-import { FailureLedger } from '../domain/failures/ledger';
-import { ListeningRecord } from '../domain/failures/listening';
-import { Activity } from '../engine/modules/activity/activity';
-import { EventReader } from '../engine/modules/activity/event-reader';
-import { IncidentRecords } from '../engine/modules/incident-records/module';
-import { LagModule } from '../engine/modules/lag/module';
-import { LeadershipsModule } from '../engine/modules/leaderships/module';
-import { RunsModule } from '../engine/modules/runs/module';
-import { TrendsModule } from '../engine/modules/trends/module';
-import { viewOf } from '../engine/session/engine-view';
-import { Modules, type ModuleContext } from '../engine/session/module';
-import { fileHistoryStore } from '../service/state/history-store';
-import { at, type TestCluster } from './builders';
-import { valueAt } from './lag';
-import { Replay } from './replay';
-import { keyOf } from './trends';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import { FindingLog } from '#domain/cluster/diagnosis/finding-log.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { FailureLedger } from '#domain/failures/ledger.ts';
+import { ListeningRecord } from '#domain/failures/listening.ts';
+import { Activity } from '#engine/modules/activity/activity.ts';
+import { EventReader } from '#engine/modules/activity/event-reader.ts';
+import { IncidentRecords } from '#engine/modules/incident-records/module.ts';
+import { LagModule } from '#engine/modules/lag/module.ts';
+import { LeadershipsModule } from '#engine/modules/leaderships/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { TrendsModule } from '#engine/modules/trends/module.ts';
+import { viewOf } from '#engine/session/engine-view.ts';
+import { Modules, type ModuleContext } from '#engine/session/module.ts';
+import { fileHistoryStore } from '#service/state/history-store.ts';
+import { at, type TestCluster } from './builders.ts';
+import { valueAt } from './lag.ts';
+import { Replay } from './replay.ts';
+import { keyOf } from './trends.ts';
 
 /** One run of the service, which polls every 2 s from `start` (ms) on. */
 export function historyRun(folder: string, start: number, cluster = 'prod') {

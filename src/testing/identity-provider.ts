@@ -5,8 +5,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, get } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import Provider, { type KoaContextWithOIDC } from 'oidc-provider';
-import { makeCertificates } from '../../scripts/cluster/certificates.ts';
-import { providerModes, type ProviderMode, type ProviderName } from './provider-modes';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { providerModes, type ProviderMode, type ProviderName } from './provider-modes.ts';
 
 const form = '<title>Provider</title><form><label>Account <input name="who"></label><button>Next</button></form>';
 

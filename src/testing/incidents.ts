@@ -1,7 +1,7 @@
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import type { Finding } from '../domain/cluster/diagnosis/finding';
-import type { Incident } from '../domain/cluster/diagnosis/incident';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
 
 export function aStream(name: string) {
   const stream = streamKey(domainName(''), accountId('APP'), streamName(name));

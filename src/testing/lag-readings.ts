@@ -1,8 +1,8 @@
 import { ok as assert } from 'node:assert';
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import type { ClusterSample } from './monitoring';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import type { ClusterSample } from './monitoring.ts';
 
 export const messagesPerSecond = 300;
 const stream = 'APP/LAG';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { lagBudget, SeriesStore } from '../domain/cluster/lag/store';
-import { report } from './bench-results';
-import { held } from './held-memory';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { lagBudget, SeriesStore } from '#domain/cluster/lag/store.ts';
+import { report } from './bench-results.ts';
+import { held } from './held-memory.ts';
 
 const servers = ['n1', 'n2', 'n3'].map(serverName);
 const keys = Array.from({ length: 10_000 }, (_, index) =>

@@ -1,8 +1,8 @@
-import { serverName } from '../domain/base/ids';
-import type { LagHistory } from '../domain/cluster/lag/history';
-import type { LagSeries } from '../domain/cluster/lag/lag-model';
-import { readSeries } from '../domain/cluster/lag/read';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import { serverName } from '#domain/base/ids.ts';
+import type { LagHistory } from '#domain/cluster/lag/history.ts';
+import type { LagSeries } from '#domain/cluster/lag/lag-model.ts';
+import { readSeries } from '#domain/cluster/lag/read.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** The points of a series. Each value holds until the next point. */
 export interface LagPoints {

@@ -1,7 +1,7 @@
-import type { Count } from '../domain/base/count';
-import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import type { RaftLog, RaftLogLane, RaftPosition } from '../domain/cluster/raft-log/raft-log';
-import { at, peerOf, streamState } from './builders';
+import type { Count } from '#domain/base/count.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { RaftLog, RaftLogLane, RaftPosition } from '#domain/cluster/raft-log/raft-log.ts';
+import { at, peerOf, streamState } from './builders.ts';
 
 /** A healthy log: everything up to entry 1,000 is committed and applied. */
 export function aPosition(change: Partial<RaftPosition> = {}): RaftPosition {

@@ -1,5 +1,5 @@
-import { localMs, type DurationMs } from '../domain/base/time';
-import type { ClusterModel, MetaGroup } from '../domain/cluster/model/cluster-model';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
 
 /** The same model with its meta groups leaderless for that much longer, so that no test has to wait ten minutes. */
 export function leaderlessLonger(model: ClusterModel | null, by: DurationMs): ClusterModel | null {

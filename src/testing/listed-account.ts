@@ -1,14 +1,22 @@
-import { accountId, clusterName, consumerName, domainName, serverId, serverName, streamName } from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import { createRules } from '../domain/cluster/diagnosis/rules';
-import type { Inventory } from '../domain/cluster/inventory/inventory';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import type { ReportedStream } from '../domain/replies/jsz';
-import type { ListedItem } from '../domain/replies/listed';
-import type { Observation } from '../domain/replies/observation';
-import type { PeerFacts } from '../domain/replies/raft';
-import { aConsumer, at, peerRow, streamConfig, streamState } from './builders';
-import { Replay } from './replay';
+import {
+  accountId,
+  clusterName,
+  consumerName,
+  domainName,
+  serverId,
+  serverName,
+  streamName,
+} from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { createRules } from '#domain/cluster/diagnosis/rules.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import type { ListedItem } from '#domain/replies/listed.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import { aConsumer, at, peerRow, streamConfig, streamState } from './builders.ts';
+import { Replay } from './replay.ts';
 
 type Item = ListedItem<ReportedStream>;
 

@@ -1,12 +1,12 @@
-import type { EvacuationCluster } from '../domain/actions/evacuation/evacuation';
-import { maintenanceOf, serverInTurn } from '../domain/actions/maintenance/maintenance';
-import { restartOrder } from '../domain/actions/maintenance/rolling-restart';
-import { decideStop, type StopFacts } from '../domain/actions/maintenance/stop-decision';
-import { pageHolder } from '../domain/actions/maintenance/stop-grant';
-import { assetsOf, tagOf } from '../domain/actions/maintenance/stop-impact';
-import type { DomainName, ServerName } from '../domain/base/ids';
-import type { ServerMs } from '../domain/base/time';
-import { at } from './builders';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { maintenanceOf, serverInTurn } from '#domain/actions/maintenance/maintenance.ts';
+import { restartOrder } from '#domain/actions/maintenance/rolling-restart.ts';
+import { decideStop, type StopFacts } from '#domain/actions/maintenance/stop-decision.ts';
+import { pageHolder } from '#domain/actions/maintenance/stop-grant.ts';
+import { assetsOf, tagOf } from '#domain/actions/maintenance/stop-impact.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import { at } from './builders.ts';
 
 /** What the engine decides about a server, by default without findings, runs or a grant. `null`: there is no such server. */
 export function decisionOn(cluster: EvacuationCluster, name: string | null, facts: Partial<StopFacts> = {}) {

@@ -1,7 +1,7 @@
 import i18next from 'i18next';
-import { loadPageMessages, loadStreamingMessages, loadWizardMessages, startI18n } from '../app/i18n/start';
-import { english } from '../text/catalogues/catalogues';
-import { translate, type Translate } from '../text/translator';
+import { loadPageMessages, loadStreamingMessages, loadWizardMessages, startI18n } from '#app/i18n/start.ts';
+import { english } from '#text/catalogues/catalogues.ts';
+import { translate, type Translate } from '#text/translator.ts';
 
 /** An English translator, for code that builds text outside a component. */
 export async function englishTranslator(): Promise<Translate> {

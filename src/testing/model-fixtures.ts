@@ -1,12 +1,12 @@
-import { clusterName, serverName } from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import type { JszTotals } from '../domain/replies/jsz';
-import type { Observation } from '../domain/replies/observation';
-import type { GroupFacts } from '../domain/replies/raft';
-import type { ServerLoad } from '../domain/replies/statsz';
-import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders';
-import { Replay } from './replay';
+import { clusterName, serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import type { ServerLoad } from '#domain/replies/statsz.ts';
+import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders.ts';
+import { Replay } from './replay.ts';
 
 /**
  * Models of a five-server cluster with about thirty streams, for testing and previewing pages. The domain code

@@ -2,18 +2,18 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { startGuardian } from '../../scripts/cluster/guardian.ts';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
-import { identify } from '../../scripts/cluster/process.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { openCluster } from '../service/clusters/open-cluster';
-import { readClusters } from '../service/clusters/read-clusters';
-import type { ServiceFlags } from '../service/command-line';
-import { newContentTotal } from '../service/guard/content-ledger';
-import { lockStateFolder } from '../service/state/state-folder';
-import type { Terminal } from '../service/terminal';
-import { valueOf } from './nats-home';
-import { temporaryFolder } from './state-folder';
+import { startGuardian } from '#scripts/cluster/guardian.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { identify } from '#scripts/cluster/process.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { openCluster } from '#service/clusters/open-cluster.ts';
+import { readClusters } from '#service/clusters/read-clusters.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import { newContentTotal } from '#service/guard/content-ledger.ts';
+import { lockStateFolder } from '#service/state/state-folder.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { valueOf } from './nats-home.ts';
+import { temporaryFolder } from './state-folder.ts';
 
 /** Servers `n1`, `n2`… without a configuration file, on 127.0.0.1, 127.0.0.2… with the same ports, as pods are. */
 export async function startByFlags(binary: string, count: number) {

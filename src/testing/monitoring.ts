@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
 
 /** What the servers report over HTTP at one time. Tests compare the page with this. */
 export interface ClusterSample {

@@ -2,12 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { Clock } from '../domain/base/clock';
-import { localMs } from '../domain/base/time';
-import type { Result } from '../lib/result';
-import { explainProblem } from '../service/nats/explain-problem';
-import { serviceTransport, type AdvertisedServers } from '../service/nats/service-transport';
-import { resolveTarget, type NatsTarget } from '../service/nats/target';
+import type { Clock } from '#domain/base/clock.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Result } from '#lib/result.ts';
+import { explainProblem } from '#service/nats/explain-problem.ts';
+import { serviceTransport, type AdvertisedServers } from '#service/nats/service-transport.ts';
+import { resolveTarget, type NatsTarget } from '#service/nats/target.ts';
 
 /** An empty home folder for the current test, to put `nats` contexts and their files in. */
 export function natsHome() {

@@ -1,5 +1,5 @@
-import { scopes } from '../domain/session/access/scopes';
-import { inboxOf, tenantUsers, type AddedUser } from './tenant-users';
+import { scopes } from '#domain/session/access/scopes.ts';
+import { inboxOf, tenantUsers, type AddedUser } from './tenant-users.ts';
 
 /** Users without permissions: of the system account, and of the tenant's account. */
 export const unrestricted = ['admin', 'orders'] as const;

@@ -1,13 +1,13 @@
-import './engine/websocket';
+import './engine/websocket.ts';
 import { connect, type NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Login } from '../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { request } from '../../scripts/cluster/request.ts';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { randomId } from '../lib/random-id';
+import type { Login } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { randomId } from '#lib/random-id.ts';
 import {
   addedUsers,
   requestRows,
@@ -16,8 +16,8 @@ import {
   users,
   type RequestRow,
   type User,
-} from './nats-permission-table';
-import { accountsWith, loginOf } from './tenant-users';
+} from './nats-permission-table.ts';
+import { accountsWith, loginOf } from './tenant-users.ts';
 
 /** `nothing`: the permissions let the request pass, but there is no response, or one that refuses it. */
 type Verdict = 'served' | 'denied' | 'nothing';

@@ -1,16 +1,16 @@
-import { clusterName, serverName } from '../domain/base/ids';
-import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import { clusterName, serverName } from '#domain/base/ids.ts';
+import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   holdersOf,
   placementColumns,
   unreadServers,
   type ColumnOrder,
   type PlacementColumn,
-} from '../domain/cluster/placement/columns';
-import { placementRow, type PlacementRow } from '../domain/cluster/placement/row';
-import type { JszTotals, ReportedStreamConfig } from '../domain/replies/jsz';
-import { aCluster, streamConfig, type StreamSpec } from './builders';
-import { modelOf } from './replay';
+} from '#domain/cluster/placement/columns.ts';
+import { placementRow, type PlacementRow } from '#domain/cluster/placement/row.ts';
+import type { JszTotals, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { aCluster, streamConfig, type StreamSpec } from './builders.ts';
+import { modelOf } from './replay.ts';
 
 /** The placement screen's view of a model. */
 export interface PlacementFixture {

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { waitFor } from '../../scripts/cluster/wait.ts';
-import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
-import { backupCommands } from '../domain/backups/commands';
-import type { Command } from '../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { startConfigTestbed, type ConfigTestbed } from './asset-config/cluster';
-import { hostileNames } from './asset-config/hostile-texts';
-import { cliFor, type NatsCli } from './asset-config/nats-cli';
-import { natsCliCommand } from './cli-commands';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { backupCommands } from '#domain/backups/commands.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { startConfigTestbed, type ConfigTestbed } from './asset-config/cluster.ts';
+import { hostileNames } from './asset-config/hostile-texts.ts';
+import { cliFor, type NatsCli } from './asset-config/nats-cli.ts';
+import { natsCliCommand } from './cli-commands.ts';
 
 const domain = domainName('');
 

@@ -1,8 +1,8 @@
-import type { Count } from '../domain/base/count';
-import { accountId, serverName } from '../domain/base/ids';
-import type { Observation } from '../domain/replies/observation';
-import type { RaftNode, RaftPeer } from '../domain/replies/raftz';
-import { at, peerOf, type TestCluster } from './builders';
+import type { Count } from '#domain/base/count.ts';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { RaftNode, RaftPeer } from '#domain/replies/raftz.ts';
+import { at, peerOf, type TestCluster } from './builders.ts';
 
 /** A healthy follower's report on a stream's Raft group. */
 export function raftNode(name: string, stream: string, change: Partial<RaftNode> = {}): RaftNode {

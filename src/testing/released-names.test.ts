@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { JobEnd } from '../domain/account/client-queries';
-import type { Actor, AuditEnd, AuditEntry } from '../domain/actions/audit/entry';
-import type { SequenceStepState } from '../domain/actions/steps/run-steps';
-import type { ChecklistStepState as CheckState, RestartState } from '../domain/actions/maintenance/checklist';
+import type { JobEnd } from '#domain/account/client-queries.ts';
+import type { Actor, AuditEnd, AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { SequenceStepState } from '#domain/actions/steps/run-steps.ts';
+import type { ChecklistStepState as CheckState, RestartState } from '#domain/actions/maintenance/checklist.ts';
 import type {
   AcceptedLoss,
   Command,
@@ -15,19 +15,19 @@ import type {
   PlanBasis,
   RescueCheck,
   VerifiedResult,
-} from '../domain/actions/commands/command';
-import type { RefusalReason } from '../domain/actions/commands/refusal';
-import type { EvacuationPhase, EvacuationRunState, Remains } from '../domain/actions/evacuation/evacuation';
-import type { RememberedStream } from '../domain/cluster/inventory/inventory';
-import type { CopyState } from '../domain/cluster/balance/copies/copy-balance';
-import type { CellState } from '../domain/cluster/placement/cell';
-import { consumerFields } from '../domain/config/consumer/fields';
-import type { Shapes } from '../domain/config/schema/field';
-import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
-import { streamFields } from '../domain/config/stream/fields';
-import type { StreamState } from '../domain/replies/jsz';
-import type { KeptDraft } from '../state/stored/saved-drafts';
-import type { Tone } from '../ui/tone';
+} from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { EvacuationPhase, EvacuationRunState, Remains } from '#domain/actions/evacuation/evacuation.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { CopyState } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { CellState } from '#domain/cluster/placement/cell.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import type { Shapes } from '#domain/config/schema/field.ts';
+import { keyValueFields, objectFields } from '#domain/config/stream/buckets.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { KeptDraft } from '#state/stored/saved-drafts.ts';
+import type { Tone } from '#ui/tone.ts';
 import released from './first-release/names.json';
 
 /**

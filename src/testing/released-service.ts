@@ -1,14 +1,14 @@
 import { chmodSync, cpSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { readCommandLine } from '../service/command-line';
-import { readSetup } from '../service/read-setup';
-import { startService } from '../service/start-service';
-import type { LogFacts, Terminal } from '../service/terminal';
-import type { ScriptedCluster } from './scripted-server/cluster';
-import { startScriptedServer } from './scripted-server/scripted-server';
-import { openServicePage } from './service-page';
-import { temporaryFolder } from './state-folder';
+import { readCommandLine } from '#service/command-line.ts';
+import { readSetup } from '#service/read-setup.ts';
+import { startService } from '#service/start-service.ts';
+import type { LogFacts, Terminal } from '#service/terminal.ts';
+import type { ScriptedCluster } from './scripted-server/cluster.ts';
+import { startScriptedServer } from './scripted-server/scripted-server.ts';
+import { openServicePage } from './service-page.ts';
+import { temporaryFolder } from './state-folder.ts';
 
 export const login = { user: 'admin', password: 'of-this-test' };
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { addStream, generateCluster, type ScriptedCluster } from './scripted-server/cluster';
+import { addStream, generateCluster, type ScriptedCluster } from './scripted-server/cluster.ts';
 
 /** What an inventory has of a stream. */
 export interface ReleasedStream {

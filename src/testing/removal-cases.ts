@@ -1,5 +1,5 @@
 /** Changes that can remove messages, each with the bounds that its plan must state. */
-import type { Json } from '../domain/config/schema/write';
+import type { Json } from '#domain/config/schema/write.ts';
 
 type Settings = Readonly<Record<string, Json>>;
 

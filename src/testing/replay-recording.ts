@@ -1,6 +1,6 @@
-import type { ObservationSink } from '../collect/intake/ingest';
-import type { IntakeEntry } from '../collect/intake/intake';
-import { IntakeDecoder } from '../collect/intake/intake-decoder';
+import type { ObservationSink } from '#collect/intake/ingest.ts';
+import type { IntakeEntry } from '#collect/intake/intake.ts';
+import { IntakeDecoder } from '#collect/intake/intake-decoder.ts';
 
 /** Feeds an exported recording to a sink as it was originally received. Returns the number of unreadable lines. */
 export function replay(lines: string, sink: ObservationSink): number {

@@ -1,19 +1,19 @@
-import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { assemble } from '../domain/cluster/assembly/assemble';
-import { advanceModel, initialModelState, type AssembledModelState } from '../domain/cluster/assembly/model-state';
-import { BalanceBook } from '../domain/cluster/balance/book';
-import { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
-import type { ScheduledRule } from '../domain/cluster/diagnosis/finding-rule';
-import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
-import { createRules } from '../domain/cluster/diagnosis/rules';
-import { emptyFacts, type ClusterFacts } from '../domain/cluster/facts/facts';
-import { observe } from '../domain/cluster/facts/observe';
-import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
-import type { ServerAssessment } from '../domain/cluster/model/assessment';
-import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import type { Observation } from '../domain/replies/observation';
-import { at, live, type TestCluster } from './builders';
-import { sourcesOf } from './rule-sources';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { advanceModel, initialModelState, type AssembledModelState } from '#domain/cluster/assembly/model-state.ts';
+import { BalanceBook } from '#domain/cluster/balance/book.ts';
+import { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import type { ScheduledRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { createRules } from '#domain/cluster/diagnosis/rules.ts';
+import { emptyFacts, type ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import { emptyInventory, type Inventory } from '#domain/cluster/inventory/inventory.ts';
+import type { ServerAssessment } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { at, live, type TestCluster } from './builders.ts';
+import { sourcesOf } from './rule-sources.ts';
 
 export function fold(observations: readonly Observation[], facts: ClusterFacts = emptyFacts()): ClusterFacts {
   return observations.reduce(observe, facts);

@@ -1,7 +1,7 @@
-import type { JszTotals, ReportedStream } from '../domain/replies/jsz';
-import type { Observation } from '../domain/replies/observation';
-import { aCluster, at, type TestCluster } from './builders';
-import type { ClusterState, PolledMoment } from './rule-table';
+import type { JszTotals, ReportedStream } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aCluster, at, type TestCluster } from './builders.ts';
+import type { ClusterState, PolledMoment } from './rule-table.ts';
 
 export const threeServers = aCluster().withServers('n1', 'n2', 'n3');
 export const withOrders = threeServers.withStream('ORDERS', ['n1', 'n2', 'n3'], { config: true });

@@ -1,15 +1,15 @@
 import type { Msg, NatsConnection } from 'nats.ws';
-import { backupJsonFile, dataFile, type ChosenFile, type RestoreReport } from '../domain/backups/backup';
-import type { JobEnd } from '../domain/account/client-queries';
-import type { Command, Plan } from '../domain/actions/commands/command';
-import { accountId, domainName } from '../domain/base/ids';
-import type { CommandFactory } from '../engine/deps';
-import { err, type Result } from '../lib/result';
-import type { Reply, Transport, TransportError } from '../transport/transport';
-import { recordedBackup, tarOf } from './backups';
-import { commandSession, replyOf, type CommandSessionOptions } from './command-session';
-import { FakeLink } from './fakes/fake-link';
-import { addStream, streamId, type ScriptedStream } from './scripted-server/cluster';
+import { backupJsonFile, dataFile, type ChosenFile, type RestoreReport } from '#domain/backups/backup.ts';
+import type { JobEnd } from '#domain/account/client-queries.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import type { CommandFactory } from '#engine/deps.ts';
+import { err, type Result } from '#lib/result.ts';
+import type { Reply, Transport, TransportError } from '#transport/transport.ts';
+import { recordedBackup, tarOf } from './backups.ts';
+import { commandSession, replyOf, type CommandSessionOptions } from './command-session.ts';
+import { FakeLink } from './fakes/fake-link.ts';
+import { addStream, streamId, type ScriptedStream } from './scripted-server/cluster.ts';
 
 type RestoreRequestResult = Result<Reply, TransportError>;
 /** `null`: no response. */

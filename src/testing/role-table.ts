@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { contract, isDeclared } from '../contract/contract';
-import type { Person, Rights } from '../domain/session/access/roles';
+import { contract, isDeclared } from '#contract/contract.ts';
+import type { Person, Rights } from '#domain/session/access/roles.ts';
 
 /** The tables of `docs/reference/roles.md`, so that tests compare the product with its manual. */
 

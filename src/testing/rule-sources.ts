@@ -1,8 +1,8 @@
-import { BalanceBook } from '../domain/cluster/balance/book';
-import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
-import type { ClusterFacts } from '../domain/cluster/facts/facts';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import { LinkSurvey } from '../engine/modules/diagnosis/link-survey';
+import { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { LinkSurvey } from '#engine/modules/diagnosis/link-survey.ts';
 
 /** What the rules get in tests. Nothing but the model is known unless a test says so. */
 export function sourcesOf(model: ClusterModel, facts: ClusterFacts, given: Partial<RuleSources> = {}): RuleSources {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { FindingCode } from '../domain/cluster/diagnosis/codes';
-import type { Severity } from '../domain/cluster/diagnosis/finding';
-import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
-import { createRules } from '../domain/cluster/diagnosis/rules';
-import type { Observation } from '../domain/replies/observation';
-import { describeFinding } from '../text/findings/finding-text';
-import { TestCluster } from './builders';
-import { englishTranslator } from './messages';
-import { Replay } from './replay';
-import { statedTime } from './stated-times';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Severity } from '#domain/cluster/diagnosis/finding.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { createRules } from '#domain/cluster/diagnosis/rules.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { TestCluster } from './builders.ts';
+import { englishTranslator } from './messages.ts';
+import { Replay } from './replay.ts';
+import { statedTime } from './stated-times.ts';
 
 /** One poll, and what the rules know beside the model at that time. */
 export interface PolledMoment {

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { afterEach, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import type { SealedCredentials } from '../contract/features/sign-in';
-import { unseal } from '../engine/sign-in/seal';
-import type { EngineClient } from '../state/engine/engine-client';
-import { WallSignIn } from '../state/sign-in/wall-sign-in';
-import { memoryKeyStore } from './fakes/memory-key-store';
+import type { SealedCredentials } from '#contract/features/sign-in.ts';
+import { unseal } from '#engine/sign-in/seal.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { WallSignIn } from '#state/sign-in/wall-sign-in.ts';
+import { memoryKeyStore } from './fakes/memory-key-store.ts';
 import database from './second-release/indexed-db.json';
 import stored from './second-release/local-storage.json';
 

@@ -1,14 +1,14 @@
-import './engine/websocket';
+import './engine/websocket.ts';
 import { headers } from 'nats.ws';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import { createCommands } from '../commands/create-commands';
-import { moving, range, sequencesOf } from './engine/move';
-import { simulateStreamingServer, type SimulatedChannel } from './fakes/streaming-server';
-import { retryingPublishOptions } from './new-stream';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { moving, range, sequencesOf } from './engine/move.ts';
+import { simulateStreamingServer, type SimulatedChannel } from './fakes/streaming-server.ts';
+import { retryingPublishOptions } from './new-stream.ts';
 import released from './second-release/streaming-move.json';
 
 it('a move that the second release began is finished, and its first stage still reported', async () => {

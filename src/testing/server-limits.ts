@@ -1,4 +1,4 @@
-import type { ServerLimits } from '../domain/replies/jsz';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
 
 /** The limits that a server reports. Default: none set. */
 export function limitsOf(given: Partial<ServerLimits> = {}): ServerLimits {

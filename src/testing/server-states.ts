@@ -1,11 +1,11 @@
-import type { Thresholds } from '../domain/session/installation/thresholds';
-import { serverMs } from '../domain/base/time';
-import type { JszTotals } from '../domain/replies/jsz';
-import type { Observation } from '../domain/replies/observation';
-import type { HealthError, VarzReply } from '../domain/replies/servers';
-import type { ServerLoad } from '../domain/replies/statsz';
-import { aCluster, at, clockSkew, type TestCluster } from './builders';
-import type { PolledMoment } from './rule-table';
+import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { HealthError, VarzReply } from '#domain/replies/servers.ts';
+import type { ServerLoad } from '#domain/replies/statsz.ts';
+import { aCluster, at, clockSkew, type TestCluster } from './builders.ts';
+import type { PolledMoment } from './rule-table.ts';
 
 export const three = aCluster().withServers('n1', 'n2', 'n3');
 

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
-import type { TopicName, Topics } from '../contract/contract';
-import type { Person } from '../domain/session/access/roles';
-import { Codec } from '../engine/codec';
-import type { FromEngine, TopicFilter } from '../engine/protocol';
+import type { TopicName, Topics } from '#contract/contract.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { Codec } from '#engine/codec.ts';
+import type { FromEngine, TopicFilter } from '#engine/protocol.ts';
 
 /** A page's socket to a running service. Rejects if it is refused. `atEnd` gets the function that closes it. */
 export async function openServicePage(

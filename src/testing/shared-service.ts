@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { Cluster } from '../../scripts/cluster/cluster.ts';
-import type { OpName, Ops } from '../contract/contract';
-import type { Result } from '../lib/result';
-import { valueOf } from './nats-home';
-import { proxied, serve } from './released-service';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { OpName, Ops } from '#contract/contract.ts';
+import type { Result } from '#lib/result.ts';
+import { valueOf } from './nats-home.ts';
+import { proxied, serve } from './released-service.ts';
 
 const people = { ann: 'administrator', vera: 'viewer', tess: 'operator@APP' };
 

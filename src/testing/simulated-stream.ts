@@ -1,5 +1,5 @@
-import type { ReportedConsumerConfig, ReportedStreamConfig } from '../domain/replies/jsz';
-import { serverTime, work, worker, type WorkChange } from './work-states';
+import type { ReportedConsumerConfig, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { serverTime, work, worker, type WorkChange } from './work-states.ts';
 
 interface Stored {
   readonly seq: number;

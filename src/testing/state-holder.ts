@@ -1,8 +1,8 @@
 /** A process that opens a state folder when told to, for tests that need several or that kill one. */
 import { once } from 'node:events';
-import { serverName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import { openStateFolder } from '../service/state/state-folder';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { openStateFolder } from '#service/state/state-folder.ts';
 
 const [path = '', task] = process.argv.slice(2);
 const say = (what: unknown) => process.stdout.write(`${JSON.stringify(what)}\n`);

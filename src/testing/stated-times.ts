@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { FindingCode } from '../domain/cluster/diagnosis/codes';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
 
 const units = { s: 1000, min: 60_000, h: 3_600_000 };
 

@@ -2,8 +2,8 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, render, screen } from '@testing-library/react';
 import type { ComponentType } from 'react';
 import { createStore, useStore } from 'zustand';
-import { accountId, domainName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
 import type {
   ChannelPlan,
   ChannelProgress,
@@ -13,13 +13,13 @@ import type {
   MoveRefusal,
   MoveRequest,
   MoveRun,
-} from '../domain/streaming/move/move';
-import type { StreamingChannel } from '../domain/streaming/system/channel';
-import type { ChannelList, StreamingSystem } from '../domain/streaming/system/system';
-import { err, ok } from '../lib/result';
-import type { EngineClient } from '../state/engine/engine-client';
-import { EngineProvider } from '../state/engine/engine-context';
-import { queries } from '../state/engine/queries';
+} from '#domain/streaming/move/move.ts';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import type { ChannelList, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { err, ok } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { queries } from '#state/engine/queries.ts';
 
 const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
 

@@ -1,6 +1,6 @@
-import { localMs, serverMs } from '../domain/base/time';
-import type { ChannelLimits, ChannelSubscription, StreamingChannel } from '../domain/streaming/system/channel';
-import type { StreamingMember, StreamingSystem } from '../domain/streaming/system/system';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import type { ChannelLimits, ChannelSubscription, StreamingChannel } from '#domain/streaming/system/channel.ts';
+import type { StreamingMember, StreamingSystem } from '#domain/streaming/system/system.ts';
 
 const limits: ChannelLimits = { maxMessages: 5000, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
 

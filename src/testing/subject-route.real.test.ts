@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { connectAs } from '../../scripts/demo/client.ts';
-import { pollMappings } from '../collect/polls/mappings-poll';
-import { consumersOf } from '../domain/cluster/model/stream-consumers';
-import { routeOfSubject, takesAnyOf } from '../domain/config/stream/subject-route';
-import { UsageModule } from '../engine/modules/usage/module';
-import { prepareBareServers } from './bare-server';
-import { serveCluster } from './monitored-cluster';
+import { connectAs } from '#scripts/demo/client.ts';
+import { pollMappings } from '#collect/polls/mappings-poll.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import { routeOfSubject, takesAnyOf } from '#domain/config/stream/subject-route.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
+import { prepareBareServers } from './bare-server.ts';
+import { serveCluster } from './monitored-cluster.ts';
 
 const mappings = {
   'part.*.*': 'shard.{{partition(3,2,1)}}.$1.{{wildcard(2)}}',

@@ -1,6 +1,6 @@
-import { tenantPermissions } from '../../examples/embed/permissions.ts';
-import { demoAccounts, type Accounts, type Login } from '../../scripts/cluster/accounts.ts';
-import { scopes, type Scope } from '../domain/session/access/scopes';
+import { tenantPermissions } from '#examples/embed/permissions.ts';
+import { demoAccounts, type Accounts, type Login } from '#scripts/cluster/accounts.ts';
+import { scopes, type Scope } from '#domain/session/access/scopes.ts';
 
 /** A user that is added to the demo's accounts. */
 export interface AddedUser {

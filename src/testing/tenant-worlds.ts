@@ -1,9 +1,9 @@
-import { decodeEvent } from '../collect/intake/decode-event';
-import { accountId, consumerName, serverId, serverName, streamName } from '../domain/base/ids';
-import type { Observation } from '../domain/replies/observation';
-import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders';
-import { fc } from './property';
-import type { ScriptedEvent } from './scripted-server/answer';
+import { decodeEvent } from '#collect/intake/decode-event.ts';
+import { accountId, consumerName, serverId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders.ts';
+import { fc } from './property.ts';
+import type { ScriptedEvent } from './scripted-server/answer.ts';
 
 /* Random clusters with a tenant and its neighbours, each with a history of its own. */
 

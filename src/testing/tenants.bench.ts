@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { accountId } from '../domain/base/ids';
-import { ModelHost } from '../engine/session/model-host';
-import { tenantOf } from '../engine/tenant/tenants';
-import { report } from './bench-results';
-import { heldSession, recordingPage } from './engine/held-session';
-import { fakeClock } from './fakes/fake-clock';
-import { held } from './held-memory';
-import { generateCluster } from './scripted-server/cluster';
+import { accountId } from '#domain/base/ids.ts';
+import { ModelHost } from '#engine/session/model-host.ts';
+import { tenantOf } from '#engine/tenant/tenants.ts';
+import { report } from './bench-results.ts';
+import { heldSession, recordingPage } from './engine/held-session.ts';
+import { fakeClock } from './fakes/fake-clock.ts';
+import { held } from './held-memory.ts';
+import { generateCluster } from './scripted-server/cluster.ts';
 
 const [streams, accounts, seconds] = [10_000, 50, 30];
 

@@ -1,4 +1,4 @@
-import { releasedFiles } from './released';
+import { releasedFiles } from './released.ts';
 
 export const { releasedPath, releasedText, releasedJson, textsIn, streamsIn, historyItems, auditEntries, documentOf } =
   releasedFiles('third-release');

@@ -1,14 +1,14 @@
-import { accountId, clusterName, domainName, serverId, serverName } from '../domain/base/ids';
-import { serverMs, type DurationMs } from '../domain/base/time';
-import { emptyFacts } from '../domain/cluster/facts/facts';
-import { observe } from '../domain/cluster/facts/observe';
-import type { Presence, ServerModel } from '../domain/cluster/model/cluster-model';
-import { assembleTopology } from '../domain/cluster/topology/assemble';
-import type { TopologyModel } from '../domain/cluster/topology/topology-model';
-import type { Observation } from '../domain/replies/observation';
-import type { ServerInfo } from '../domain/replies/server';
-import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
-import { at, type TestCluster } from './builders';
+import { accountId, clusterName, domainName, serverId, serverName } from '#domain/base/ids.ts';
+import { serverMs, type DurationMs } from '#domain/base/time.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import type { Presence, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { assembleTopology } from '#domain/cluster/topology/assemble.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import type { GatewayFacts, LeafFacts, RouteFacts } from '#domain/replies/servers.ts';
+import { at, type TestCluster } from './builders.ts';
 
 /** A server in a simulated topology. */
 export interface TestServer {

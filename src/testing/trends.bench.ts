@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { emptyInventory } from '../domain/cluster/inventory/inventory';
-import { maxTrendBytes, TrendHistory } from '../domain/cluster/trends/history';
-import { trendOf } from '../domain/cluster/trends/read';
-import { report } from './bench-results';
-import { aCluster, at, TestCluster } from './builders';
-import { held } from './held-memory';
-import { Replay } from './replay';
-import { readerOn } from './trends';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { maxTrendBytes, TrendHistory } from '#domain/cluster/trends/history.ts';
+import { trendOf } from '#domain/cluster/trends/read.ts';
+import { report } from './bench-results.ts';
+import { aCluster, at, TestCluster } from './builders.ts';
+import { held } from './held-memory.ts';
+import { Replay } from './replay.ts';
+import { readerOn } from './trends.ts';
 
 const [hour, day] = [3_600_000, 86_400_000];
 

@@ -6,16 +6,16 @@ import {
   serverName,
   streamKey,
   streamName,
-} from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import type { Inventory } from '../domain/cluster/inventory/inventory';
-import { TrendHistory } from '../domain/cluster/trends/history';
-import { trendOf } from '../domain/cluster/trends/read';
-import type { Trend, TrendKind, TrendRange } from '../domain/cluster/trends/trend';
-import type { ReportedConsumer } from '../domain/replies/jsz';
-import type { Observation } from '../domain/replies/observation';
-import { aConsumer, type TestCluster } from './builders';
-import { Replay } from './replay';
+} from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { TrendHistory } from '#domain/cluster/trends/history.ts';
+import { trendOf } from '#domain/cluster/trends/read.ts';
+import type { Trend, TrendKind, TrendRange } from '#domain/cluster/trends/trend.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aConsumer, type TestCluster } from './builders.ts';
+import { Replay } from './replay.ts';
 
 export const keyOf = (stream: string, account = 'APP') =>
   streamKey(domainName(''), accountId(account), streamName(stream));

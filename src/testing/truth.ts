@@ -1,5 +1,5 @@
-import { cluster, scenarioFrom } from './arbitrary';
-import type { StreamSpec, TestCluster } from './builders';
+import { cluster, scenarioFrom } from './arbitrary.ts';
+import type { StreamSpec, TestCluster } from './builders.ts';
 
 /*
  * The ground truth of a cluster (which servers run and which messages they hold), for checking what the console infers

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faults, score, type Fact, type DisplayedState, type Timeline } from './truthfulness';
+import { faults, score, type Fact, type DisplayedState, type Timeline } from './truthfulness.ts';
 
 const span = { from: 0, to: 10_000, floor: () => 1_000 };
 const reported = (state: string, leader = 'n1'): DisplayedState => ({ state, leader });

@@ -1,6 +1,6 @@
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { WebhookMessage } from '../service/webhook/message';
+import type { WebhookMessage } from '#service/webhook/message.ts';
 
 export interface ReceivedRequest {
   readonly path: string;

@@ -1,5 +1,5 @@
-import { serverMs } from '../domain/base/time';
-import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
+import { serverMs } from '#domain/base/time.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 import type {
   ReportedConsumer,
   ReportedConsumerConfig,
@@ -7,10 +7,10 @@ import type {
   ReportedStreamConfig,
   SourceFacts,
   StreamState,
-} from '../domain/replies/jsz';
-import type { Observation } from '../domain/replies/observation';
-import { aCluster, aConsumer, at, clockSkew, streamConfig, type TestCluster } from './builders';
-import type { PolledMoment } from './rule-table';
+} from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aCluster, aConsumer, at, clockSkew, streamConfig, type TestCluster } from './builders.ts';
+import type { PolledMoment } from './rule-table.ts';
 
 /** How a stream differs from the builder's. */
 export interface WorkChange extends Partial<Omit<ReportedStream, 'config' | 'state'>> {

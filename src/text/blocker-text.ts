@@ -1,12 +1,12 @@
-import type { Blocker, NamedStream } from '../domain/actions/maintenance/checklist';
-import { pageHolder, type StopGrant } from '../domain/actions/maintenance/stop-grant';
-import { streamPlace, type ServerName } from '../domain/base/ids';
-import { describeFinding } from './findings/finding-text';
-import { unknownText } from './format';
-import { literal, shorten } from './literal';
-import { formatMoment } from './locale';
-import { nameList } from './name-list';
-import type { Translate } from './translator';
+import type { Blocker, NamedStream } from '#domain/actions/maintenance/checklist.ts';
+import { pageHolder, type StopGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import { streamPlace, type ServerName } from '#domain/base/ids.ts';
+import { describeFinding } from './findings/finding-text.ts';
+import { unknownText } from './format.ts';
+import { literal, shorten } from './literal.ts';
+import { formatMoment } from './locale.ts';
+import { nameList } from './name-list.ts';
+import type { Translate } from './translator.ts';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 4;

@@ -1,5 +1,5 @@
-import type { DeliveryFailure } from '../domain/session/installation/webhook-status';
-import type { Translate } from './translator';
+import type { DeliveryFailure } from '#domain/session/installation/webhook-status.ts';
+import type { Translate } from './translator.ts';
 
 /** Why the webhook did not get a message, as a sentence. */
 export function describeDeliveryFailure(t: Translate, failure: DeliveryFailure): string {

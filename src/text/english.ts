@@ -1,7 +1,7 @@
 import { createInstance } from 'i18next';
-import { firstMessages } from './catalogues/first-messages';
-import { pageMessages } from './catalogues/page-messages';
-import { translate, type Translate } from './translator';
+import { firstMessages } from './catalogues/first-messages.ts';
+import { pageMessages } from './catalogues/page-messages.ts';
+import { translate, type Translate } from './translator.ts';
 
 /** For the service's webhook. */
 export function englishTranslator(): Translate {

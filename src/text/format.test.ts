@@ -11,8 +11,8 @@ import {
   formatShare,
   formatTallyParts,
   joinValueAndUnit,
-} from './format';
-import { formatClock, formatExact, formatMoment } from './locale';
+} from './format.ts';
+import { formatClock, formatExact, formatMoment } from './locale.ts';
 
 describe('format', () => {
   it('groups the digits of a count, even beyond the safe integer range', () => {

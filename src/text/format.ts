@@ -1,6 +1,6 @@
-import { approximate, type Count } from '../domain/base/count';
-import type { DurationMs } from '../domain/base/time';
-import { formatDecimal, formatNumber, withUnit, type DurationUnit } from './locale';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { formatDecimal, formatNumber, withUnit, type DurationUnit } from './locale.ts';
 
 /** A rounded value with a separate unit, so that the unit can be muted. `exact` is for hover and copying. */
 export interface FormattedValue {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { unescaped } from '../lib/typed-text';
-import { fc, test as property } from '../testing/property';
-import { literal, literalContent, shorten } from './literal';
+import { unescaped } from '#lib/typed-text.ts';
+import { fc, test as property } from '#testing/property.ts';
+import { literal, literalContent, shorten } from './literal.ts';
 
 test.each([
   ['right-to-left override', 'safe\u202Egnp.exe', 'safe\\u202egnp.exe'],

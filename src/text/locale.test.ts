@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { formatList, setLocale } from './locale';
+import { formatList, setLocale } from './locale.ts';
 
 afterEach(() => setLocale('en'));
 

@@ -1,6 +1,6 @@
-import { abbreviate } from '../lib/names/abbreviate';
-import type { Siblings } from '../lib/names/siblings';
-import { literal, shorten } from './literal';
+import { abbreviate } from '#lib/names/abbreviate.ts';
+import type { Siblings } from '#lib/names/siblings.ts';
+import { literal, shorten } from './literal.ts';
 
 const known = new WeakMap<Siblings, Map<string, string>>();
 const maxKnown = 4000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { englishTranslator } from '../testing/messages';
-import { nameList } from './name-list';
+import { englishTranslator } from '#testing/messages.ts';
+import { nameList } from './name-list.ts';
 
 it('lists names up to the limit and counts the rest', async () => {
   const t = await englishTranslator();

@@ -1,6 +1,6 @@
-import { literal } from './literal';
-import { formatList, formatNumber, type ListKind } from './locale';
-import type { Translate } from './translator';
+import { literal } from './literal.ts';
+import { formatList, formatNumber, type ListKind } from './locale.ts';
+import type { Translate } from './translator.ts';
 
 /** Lists the first `max` names and counts the rest: `n1, n2 and 3 more`. */
 export function nameList(t: Translate, names: readonly string[], max: number, kind: ListKind = 'and'): string {

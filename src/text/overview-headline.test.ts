@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it, test } from 'vitest';
-import { accountId, domainName, peerId, serverName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
-import type { Summary } from '../domain/cluster/model/summary';
-import type { Leadership } from '../domain/cluster/raft/leadership';
-import type { Quorum } from '../domain/cluster/raft/quorum';
-import { englishTranslator } from '../testing/messages';
-import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
-import { fc, test as property } from '../testing/property';
-import type { Translate } from '../ui/translate';
-import { overviewHeadline, type OverviewHeadlineInput } from './overview-headline';
+import { accountId, domainName, peerId, serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import type { Leadership } from '#domain/cluster/raft/leadership.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { fixtureNames, fixtureNow, modelFixture } from '#testing/model-fixtures.ts';
+import { fc, test as property } from '#testing/property.ts';
+import type { Translate } from '#ui/translate.ts';
+import { overviewHeadline, type OverviewHeadlineInput } from './overview-headline.ts';
 
 let t: Translate;
 beforeAll(async () => {

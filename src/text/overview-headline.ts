@@ -1,14 +1,14 @@
-import type { AccountId } from '../domain/base/ids';
-import type { LocalMs } from '../domain/base/time';
-import { isDegraded, type ProblemCount } from '../domain/cluster/diagnosis/incident';
-import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
-import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
-import type { Leadership } from '../domain/cluster/raft/leadership';
-import { formatAge, formatShare } from './format';
-import { literal } from './literal';
-import { formatList, formatNumber, joinSentences, type ListKind } from './locale';
-import { fullName } from './name-label';
-import type { Translate } from './translator';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isDegraded, type ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import type { AccountModel, HealthMark, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import type { LoadProgress, Summary } from '#domain/cluster/model/summary.ts';
+import type { Leadership } from '#domain/cluster/raft/leadership.ts';
+import { formatAge, formatShare } from './format.ts';
+import { literal } from './literal.ts';
+import { formatList, formatNumber, joinSentences, type ListKind } from './locale.ts';
+import { fullName } from './name-label.ts';
+import type { Translate } from './translator.ts';
 
 /** The overview's first line: what is wrong and what the next failure would cost. */
 export interface OverviewHeadline {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamName } from '../domain/base/ids';
-import { paths } from './paths';
+import { accountId, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import { paths } from './paths.ts';
 
 const stream = { domain: domainName(''), account: accountId('APP'), name: streamName('ORDERS') };
 

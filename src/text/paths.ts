@@ -6,11 +6,11 @@ import {
   type ServerName,
   type StreamAddress,
   type ConsumerKey,
-} from '../domain/base/ids';
-import { selectionText } from '../domain/cluster/failure-impact/selection';
-import type { ClusterPart } from '../domain/cluster/model/cluster-part';
-import { bucketOf, type BucketKind } from '../domain/base/bucket-names';
-import type { TimeRange } from '../domain/cluster/trends/trend';
+} from '#domain/base/ids.ts';
+import { selectionText } from '#domain/cluster/failure-impact/selection.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import { bucketOf, type BucketKind } from '#domain/base/bucket-names.ts';
+import type { TimeRange } from '#domain/cluster/trends/trend.ts';
 
 /** Query parameters of a URL: sort, filter, tab. Empty values are omitted. */
 export type Search = Readonly<Record<string, string | undefined>>;

@@ -1,6 +1,6 @@
 import { createInstance } from 'i18next';
 import { expect, it, onTestFinished } from 'vitest';
-import { setMessageContext, translate } from './translator';
+import { setMessageContext, translate } from './translator.ts';
 
 it('finds a message that is loaded after it was first asked for, in each context', async () => {
   const words = createInstance();

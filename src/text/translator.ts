@@ -1,5 +1,5 @@
 import type { TFunction } from 'i18next';
-import { formatNumber } from './locale';
+import { formatNumber } from './locale.ts';
 
 /** Filled in by `catalogues`, so that every layer may name a message and none has to know where it stands. */
 // oxlint-disable-next-line typescript/no-empty-object-type -- declaration merging needs an interface

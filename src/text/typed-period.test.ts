@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { setTimeZone, setUtc } from './locale';
-import { readPeriod, typedTime } from './typed-period';
+import { setTimeZone, setUtc } from './locale.ts';
+import { readPeriod, typedTime } from './typed-period.ts';
 
 const now = Date.parse('2026-10-25T08:00:00Z');
 const read = (from: string, to = '') => {

@@ -1,7 +1,7 @@
-import type { Period } from '../lib/period';
-import { err, ok, type Result } from '../lib/result';
-import { fromWallTime, toWallTime } from './locale';
-import { timestampIn } from './pasted-time';
+import type { Period } from '#lib/period.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { fromWallTime, toWallTime } from './locale.ts';
+import { timestampIn } from './pasted-time.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;

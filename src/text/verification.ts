@@ -1,8 +1,8 @@
-import { completeServers, sequencesOf, type Comparison } from '../domain/cluster/verification/comparison';
-import type { Hindrance } from '../domain/runs/verification';
-import { literal } from './literal';
-import { formatList, joinSentences } from './locale';
-import type { Translate } from './translator';
+import { completeServers, sequencesOf, type Comparison } from '#domain/cluster/verification/comparison.ts';
+import type { Hindrance } from '#domain/runs/verification.ts';
+import { literal } from './literal.ts';
+import { formatList, joinSentences } from './locale.ts';
+import type { Translate } from './translator.ts';
 
 const names = (servers: readonly string[]) => formatList(servers.map(literal));
 

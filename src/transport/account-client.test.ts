@@ -1,10 +1,10 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
-import type { ConnectionState } from '../domain/replies/observation';
-import { FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { pull, sendOnce, subjectOf } from './account-client';
-import { subject } from './subject';
-import type { Transport } from './transport';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { FakeLink, FakeLinkClock, settle } from '#testing/fakes/fake-link.ts';
+import { pull, sendOnce, subjectOf } from './account-client.ts';
+import { subject } from './subject.ts';
+import type { Transport } from './transport.ts';
 
 const never = new AbortController().signal;
 const to = subject('foo');

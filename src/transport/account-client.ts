@@ -1,13 +1,13 @@
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import type { ServerLink } from './link';
-import { onAbort } from './listeners';
-import { MsgHdrsImpl } from './nats-library';
-import { openReplyInbox } from './shared-inbox';
-import { subject as build, tokens, type Subject } from './subject';
-import type { Transport, TransportError, Unsubscribe } from './transport';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServerLink } from './link.ts';
+import { onAbort } from './listeners.ts';
+import { MsgHdrsImpl } from './nats-library.ts';
+import { openReplyInbox } from './shared-inbox.ts';
+import { subject as build, tokens, type Subject } from './subject.ts';
+import type { Transport, TransportError, Unsubscribe } from './transport.ts';
 
 /** Name-value pairs in order. A name may occur more than once. */
 type ClientHeaderLines = readonly (readonly [name: string, value: string])[];

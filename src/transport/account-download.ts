@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { JsMsg } from 'nats.ws';
-import { urlSafeBase64 } from '../domain/buckets/object-entry';
-import { isRecord } from '../lib/is-record';
-import type { Result } from '../lib/result';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
-import { consumerOpts } from './nats-library';
-import { chunksIdOf, chunksSubject, entryFields, readInOrder } from './object-entries';
-import type { Transport } from './transport';
+import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
+import { isRecord } from '#lib/is-record.ts';
+import type { Result } from '#lib/result.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { consumerOpts } from './nats-library.ts';
+import { chunksIdOf, chunksSubject, entryFields, readInOrder } from './object-entries.ts';
+import type { Transport } from './transport.ts';
 
 /**
  * Downloads an object. `take` is called with each chunk and the object's size, and the next chunk waits for it. The

@@ -1,13 +1,13 @@
 import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
-import { bucketOf } from '../domain/base/bucket-names';
-import type { Clock } from '../domain/base/clock';
-import { ok, type Result } from '../lib/result';
-import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
-import { onAllDelivered } from './all-delivered';
-import { onAbort } from './listeners';
-import { MsgHdrsImpl } from './nats-library';
-import { tokens } from './subject';
-import type { Transport } from './transport';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores.ts';
+import { onAllDelivered } from './all-delivered.ts';
+import { onAbort } from './listeners.ts';
+import { MsgHdrsImpl } from './nats-library.ts';
+import { tokens } from './subject.ts';
+import type { Transport } from './transport.ts';
 
 /** One revision of a key, as returned by the client library. */
 export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;

@@ -1,6 +1,6 @@
-import { readMessage, type PulledMessage } from './account-client';
-import type { ServerLink } from './link';
-import { anyTail, anyToken, subject, type Subject } from './subject';
+import { readMessage, type PulledMessage } from './account-client.ts';
+import type { ServerLink } from './link.ts';
+import { anyTail, anyToken, subject, type Subject } from './subject.ts';
 
 interface SubjectListener {
   /** `read` parses the rest of the message. */

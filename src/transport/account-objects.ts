@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { JetStreamClient } from 'nats.ws';
-import { urlSafeBase64 } from '../domain/buckets/object-entry';
-import type { FileSource } from '../domain/base/files';
-import type { DurationMs } from '../domain/base/time';
-import type { Result } from '../lib/result';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
-import { nuid } from './nats-library';
-import { chunksIdOf, chunksSubject, entryFields, entrySubject, purgeChunks, writeEntry } from './object-entries';
-import type { Transport } from './transport';
+import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
+import type { FileSource } from '#domain/base/files.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Result } from '#lib/result.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { nuid } from './nats-library.ts';
+import { chunksIdOf, chunksSubject, entryFields, entrySubject, purgeChunks, writeEntry } from './object-entries.ts';
+import type { Transport } from './transport.ts';
 
 /** How long to wait for one chunk's acknowledgement when a large file has many (ms). */
 const chunkTimeout: DurationMs = 60_000;

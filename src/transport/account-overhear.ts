@@ -1,7 +1,7 @@
-import { ok, type Result } from '../lib/result';
-import { nativeOf, openInbox } from './account-client';
-import type { Subject } from './subject';
-import type { Transport, TransportError, Unsubscribe } from './transport';
+import { ok, type Result } from '#lib/result.ts';
+import { nativeOf, openInbox } from './account-client.ts';
+import type { Subject } from './subject.ts';
+import type { Transport, TransportError, Unsubscribe } from './transport.ts';
 
 export interface Overhearer {
   readonly message: (message: { readonly reply: string; readonly body: Uint8Array }) => void;

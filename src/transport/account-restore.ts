@@ -1,11 +1,11 @@
 import type { Msg } from 'nats.ws';
-import type { Clock } from '../domain/base/clock';
-import type { FileSource } from '../domain/base/files';
-import type { DurationMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import { headersOf, nativeOf, openInbox, subjectOf } from './account-client';
-import { onAbort } from './listeners';
-import type { Transport, TransportError, Unsubscribe } from './transport';
+import type { Clock } from '#domain/base/clock.ts';
+import type { FileSource } from '#domain/base/files.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { headersOf, nativeOf, openInbox, subjectOf } from './account-client.ts';
+import { onAbort } from './listeners.ts';
+import type { Transport, TransportError, Unsubscribe } from './transport.ts';
 
 /** Why not all data was delivered. */
 export type RestoreUploadFault =

@@ -1,12 +1,12 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
-import { localMs } from '../domain/base/time';
-import { ok, type Result } from '../lib/result';
-import { FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { uploadRestoreData } from './account-restore';
-import { receiveSnapshot } from './account-snapshot';
-import { subject } from './subject';
-import type { Reply, Transport, TransportError } from './transport';
+import { localMs } from '#domain/base/time.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { FakeLink, FakeLinkClock, settle } from '#testing/fakes/fake-link.ts';
+import { uploadRestoreData } from './account-restore.ts';
+import { receiveSnapshot } from './account-snapshot.ts';
+import { subject } from './subject.ts';
+import type { Reply, Transport, TransportError } from './transport.ts';
 
 type Callback = (error: Error | null, message: Msg) => void;
 

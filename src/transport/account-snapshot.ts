@@ -1,10 +1,10 @@
 import type { Msg } from 'nats.ws';
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import { headersOf, nativeOf, openInbox } from './account-client';
-import type { Subject } from './subject';
-import type { Reply, Transport, TransportError, Unsubscribe } from './transport';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { headersOf, nativeOf, openInbox } from './account-client.ts';
+import type { Subject } from './subject.ts';
+import type { Reply, Transport, TransportError, Unsubscribe } from './transport.ts';
 
 /** Why a snapshot was not received in full. */
 export type SnapshotFault =

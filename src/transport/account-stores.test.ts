@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { MsgHdrsImpl, NatsError } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
-import { fakeClock } from '../testing/fakes/fake-clock';
-import { FakeLink } from '../testing/fakes/fake-link';
-import { getObject } from './account-download';
-import { keyHistory, operationOf, withKeys, type StoredKey } from './account-keys';
-import { putObject } from './account-objects';
-import type { Transport } from './transport';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { FakeLink } from '#testing/fakes/fake-link.ts';
+import { getObject } from './account-download.ts';
+import { keyHistory, operationOf, withKeys, type StoredKey } from './account-keys.ts';
+import { putObject } from './account-objects.ts';
+import type { Transport } from './transport.ts';
 
 const place = { api: '$JS.API', bucket: 'b' };
 const never = new AbortController().signal;

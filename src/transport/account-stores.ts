@@ -1,9 +1,9 @@
 import type { JetStreamClient, NatsConnection } from 'nats.ws';
-import type { DurationMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import { nativeOf } from './account-client';
-import { NatsError } from './nats-library';
-import type { Transport, TransportError, Unsubscribe } from './transport';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { nativeOf } from './account-client.ts';
+import { NatsError } from './nats-library.ts';
+import type { Transport, TransportError, Unsubscribe } from './transport.ts';
 
 /** Why a bucket operation failed. */
 export type StoreFault =

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkUrl } from './address';
+import { checkUrl } from './address.ts';
 
 const page = { protocol: 'http:' };
 const securePage = { protocol: 'https:' };

@@ -1,5 +1,5 @@
-import { err, ok, type Result } from '../lib/result';
-import type { LinkProblem } from './transport';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { LinkProblem } from './transport.ts';
 
 /** The parts of the runtime environment that restrict which URLs may be dialled. */
 export interface DialEnvironment {

@@ -1,7 +1,7 @@
 import type { JetStreamSubscription, QueuedIterator } from 'nats.ws';
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import { sleep } from '../lib/waiting';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
 
 const quietFor: DurationMs = 1000;
 

@@ -2,13 +2,13 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket as NodeWebSocket, WebSocketServer } from 'ws';
-import type { Clock } from '../domain/base/clock';
-import { localMs } from '../domain/base/time';
-import type { Credentials } from '../domain/session/access/credentials';
-import { newUser } from '../testing/user-credentials';
-import { connectTransport } from './connect';
-import { subject } from './subject';
-import type { ConnectOptions } from './transport';
+import type { Clock } from '#domain/base/clock.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { newUser } from '#testing/user-credentials.ts';
+import { connectTransport } from './connect.ts';
+import { subject } from './subject.ts';
+import type { ConnectOptions } from './transport.ts';
 
 vi.stubGlobal('WebSocket', NodeWebSocket);
 

@@ -1,13 +1,13 @@
-import type { Clock } from '../domain/base/clock';
-import type { Credentials } from '../domain/session/access/credentials';
-import { err, ok, type Result } from '../lib/result';
-import { onAbort } from './listeners';
-import { natsDial } from './nats-dial';
-import { ReconnectingTransport } from './reconnecting-transport';
-import { Reconnector } from './reconnector';
-import { isToken } from './subject';
-import type { ConnectOptions, LinkProblem, Transport } from './transport';
-import { webSocketWire, type Wire } from './wire';
+import type { Clock } from '#domain/base/clock.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { onAbort } from './listeners.ts';
+import { natsDial } from './nats-dial.ts';
+import { ReconnectingTransport } from './reconnecting-transport.ts';
+import { Reconnector } from './reconnector.ts';
+import { isToken } from './subject.ts';
+import type { ConnectOptions, LinkProblem, Transport } from './transport.ts';
+import { webSocketWire, type Wire } from './wire.ts';
 
 /**
  * Connects to the first URL that responds and authenticates. After that, the transport reconnects by itself
@@ -50,7 +50,7 @@ export async function connectTransport(
 }
 
 export function loadClientLibrary() {
-  return import('./nats-library');
+  return import('./nats-library.ts');
 }
 
 function checkUrls(texts: readonly string[], wire: Wire): Result<readonly string[], LinkProblem> {

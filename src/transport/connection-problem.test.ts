@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { localMs } from '../domain/base/time';
-import { classifyProblem, isAuthProblem, sanitize, type LinkEnding } from './connection-problem';
-import type { PreparedCredentials } from './credentials';
-import { watchPolicy } from './policy-watch';
+import { localMs } from '#domain/base/time.ts';
+import { classifyProblem, isAuthProblem, sanitize, type LinkEnding } from './connection-problem.ts';
+import type { PreparedCredentials } from './credentials.ts';
+import { watchPolicy } from './policy-watch.ts';
 
 const login: PreparedCredentials = { authenticators: [], expires: null, secrets: ['hunter2', 'hunter'] };
 const now = localMs(1_000_000);

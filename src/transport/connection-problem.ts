@@ -1,6 +1,6 @@
-import type { LocalMs } from '../domain/base/time';
-import type { PreparedCredentials } from './credentials';
-import type { LinkProblem, LinkProblemCode } from './transport';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PreparedCredentials } from './credentials.ts';
+import type { LinkProblem, LinkProblemCode } from './transport.ts';
 
 /** Everything known about how a dial or a link ended. */
 export interface LinkEnding {

@@ -1,10 +1,10 @@
 import type { Authenticator } from 'nats.ws';
-import type * as Nats from './nats-library';
-import { localMs, type LocalMs } from '../domain/base/time';
-import { partsOf, type Credentials } from '../domain/session/access/credentials';
-import { isUnsupportedSeed, userClaims, userKeys } from '../domain/session/access/user-keys';
-import { err, ok, type Result } from '../lib/result';
-import type { LinkProblem } from './transport';
+import type * as Nats from './nats-library.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { partsOf, type Credentials } from '#domain/session/access/credentials.ts';
+import { isUnsupportedSeed, userClaims, userKeys } from '#domain/session/access/user-keys.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { LinkProblem } from './transport.ts';
 
 /** Credentials that were found to be well-formed. */
 export interface PreparedCredentials {

@@ -1,7 +1,7 @@
-import type { Cancel, Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import type { ServerLink } from './link';
-import { afterReading, onSilence } from './silence';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerLink } from './link.ts';
+import { afterReading, onSilence } from './silence.ts';
 
 /** A shorter hold-up is not made up for (ms). */
 const negligible: DurationMs = 100;

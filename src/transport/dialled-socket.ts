@@ -1,4 +1,4 @@
-import type { WireSocket } from './wire';
+import type { WireSocket } from './wire.ts';
 
 /** A socket that we own. The library sees only its messages. */
 export class DialledSocket {

@@ -1,14 +1,14 @@
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs, LocalMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import { Deadline } from './deadline';
-import type { LinkMessage, ServerLink } from './link';
-import { openReplyInbox } from './shared-inbox';
-import { afterReading } from './silence';
-import type { StateHolder } from './state';
-import type { Subject } from './subject';
-import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
-import { contentEncodingOf, unpack } from './unpack';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { Deadline } from './deadline.ts';
+import type { LinkMessage, ServerLink } from './link.ts';
+import { openReplyInbox } from './shared-inbox.ts';
+import { afterReading } from './silence.ts';
+import type { StateHolder } from './state.ts';
+import type { Subject } from './subject.ts';
+import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport.ts';
+import { contentEncodingOf, unpack } from './unpack.ts';
 
 /** How long an inbox stays open for late replies (ms). */
 const lateWindow: DurationMs = 10_000;

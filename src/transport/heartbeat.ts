@@ -1,7 +1,7 @@
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import type { ServerLink } from './link';
-import { onSilence } from './silence';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerLink } from './link.ts';
+import { onSilence } from './silence.ts';
 
 /** A link becomes stale when a PING gets no response for this long (ms). */
 const staleAfter: DurationMs = 2000;

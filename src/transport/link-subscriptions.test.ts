@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { FakeLink, settle } from '../testing/fakes/fake-link';
-import { LinkSubscriptions } from './link-subscriptions';
-import { anyTail, subject } from './subject';
+import { FakeLink, settle } from '#testing/fakes/fake-link.ts';
+import { LinkSubscriptions } from './link-subscriptions.ts';
+import { anyTail, subject } from './subject.ts';
 
 function subscribed(limit = Infinity) {
   const link = new FakeLink();

@@ -1,7 +1,7 @@
-import { isSubset } from '../domain/base/subjects';
-import type { LinkHandler, LinkMessage, ServerLink } from './link';
-import type { Subject } from './subject';
-import type { Unsubscribe } from './transport';
+import { isSubset } from '#domain/base/subjects.ts';
+import type { LinkHandler, LinkMessage, ServerLink } from './link.ts';
+import type { Subject } from './subject.ts';
+import type { Unsubscribe } from './transport.ts';
 
 /** Kept free for what needs subscriptions of its own: a pull, a backup, and the client library's buckets. */
 const spare = 3;

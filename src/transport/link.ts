@@ -1,8 +1,8 @@
 import type { NatsConnection } from 'nats.ws';
-import type { DurationMs } from '../domain/base/time';
-import type { Result } from '../lib/result';
-import type { Subject } from './subject';
-import type { ConnectedServer, LinkProblem, Unsubscribe, Reply } from './transport';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Result } from '#lib/result.ts';
+import type { Subject } from './subject.ts';
+import type { ConnectedServer, LinkProblem, Unsubscribe, Reply } from './transport.ts';
 
 /** One authenticated socket to one server. It ends once and never reconnects. */
 export interface ServerLink {

@@ -1,4 +1,4 @@
-import type { Unsubscribe } from './transport';
+import type { Unsubscribe } from './transport.ts';
 
 export class Listeners<Args extends readonly unknown[]> extends Set<(...args: Args) => void> {
   readonly on = (listener: (...args: Args) => void): Unsubscribe => {

@@ -1,5 +1,5 @@
 import type { Msg } from 'nats.ws';
-import type { LinkMessage } from './link';
+import type { LinkMessage } from './link.ts';
 
 /** What nats.ws 1.30.3 has of a message before it decodes any of it. These fields are not public. */
 interface Undecoded {

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, expect, it } from 'vitest';
-import { fakeClock } from '../testing/fakes/fake-clock';
-import { checkMonitorOrigin, requestMonitor } from './monitor-request';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { checkMonitorOrigin, requestMonitor } from './monitor-request.ts';
 
 const server = createServer(({ url }, response) => {
   if (url === '/moved') response.writeHead(302, { location: '/small' }).end();

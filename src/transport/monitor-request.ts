@@ -1,13 +1,13 @@
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import type { MonitorFailure } from '../domain/streaming/system/system';
-import { err, ok, type Result } from '../lib/result';
-import { sleep } from '../lib/waiting';
-import { checkUrl, dialEnvironment, parseUrl } from './address';
-import { onAbort } from './listeners';
-import { watchPolicy } from './policy-watch';
-import type { LinkProblem } from './transport';
-import { readUpTo } from './unpack';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { MonitorFailure } from '#domain/streaming/system/system.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { checkUrl, dialEnvironment, parseUrl } from './address.ts';
+import { onAbort } from './listeners.ts';
+import { watchPolicy } from './policy-watch.ts';
+import type { LinkProblem } from './transport.ts';
+import { readUpTo } from './unpack.ts';
 
 export interface MonitorRequestOptions {
   readonly deadlineMs: DurationMs;

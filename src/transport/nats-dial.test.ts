@@ -1,9 +1,9 @@
 import * as nats from 'nats.ws';
 import { afterEach, expect, it, vi } from 'vitest';
-import { ok } from '../lib/result';
-import { fakeClock } from '../testing/fakes/fake-clock';
-import { natsDial } from './nats-dial';
-import type { Wire } from './wire';
+import { ok } from '#lib/result.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { natsDial } from './nats-dial.ts';
+import type { Wire } from './wire.ts';
 
 afterEach(() => vi.useRealTimers());
 

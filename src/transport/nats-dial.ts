@@ -1,19 +1,19 @@
-import type * as Nats from './nats-library';
+import type * as Nats from './nats-library.ts';
 import type { MsgHdrs } from 'nats.ws';
-import type { Clock } from '../domain/base/clock';
-import { conclaveClientName } from '../domain/cluster/model/client-list';
-import type { Credentials } from '../domain/session/access/credentials';
-import { err, ok } from '../lib/result';
-import { sleep, withTimeout } from '../lib/waiting';
-import { classifyProblem, type LinkEnding } from './connection-problem';
-import { prepareCredentials } from './credentials';
-import { DialledSocket } from './dialled-socket';
-import type { Dial } from './link';
-import { onAbort } from './listeners';
-import { describe, limitErrorOf, NatsLink } from './nats-link';
-import { watchPolicy } from './policy-watch';
-import type { Unsubscribe } from './transport';
-import type { Wire } from './wire';
+import type { Clock } from '#domain/base/clock.ts';
+import { conclaveClientName } from '#domain/cluster/model/client-list.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep, withTimeout } from '#lib/waiting.ts';
+import { classifyProblem, type LinkEnding } from './connection-problem.ts';
+import { prepareCredentials } from './credentials.ts';
+import { DialledSocket } from './dialled-socket.ts';
+import type { Dial } from './link.ts';
+import { onAbort } from './listeners.ts';
+import { describe, limitErrorOf, NatsLink } from './nats-link.ts';
+import { watchPolicy } from './policy-watch.ts';
+import type { Unsubscribe } from './transport.ts';
+import type { Wire } from './wire.ts';
 
 /** Disables the client library's own PINGs, which end the link without warning. The heartbeat sends them instead. */
 const never = 24 * 3_600_000;

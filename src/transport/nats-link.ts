@@ -1,13 +1,13 @@
 import type { MsgHdrs, NatsConnection } from 'nats.ws';
-import { isRecord } from '../lib/is-record';
-import type { LinkEnding } from './connection-problem';
-import type { DialledSocket } from './dialled-socket';
-import type { LinkHandler, Outgoing, ServerLink } from './link';
-import { Listeners } from './listeners';
-import { messageReader } from './message-reader';
-import { SharedInbox } from './shared-inbox';
-import type { Subject } from './subject';
-import type { LinkProblem, Unsubscribe } from './transport';
+import { isRecord } from '#lib/is-record.ts';
+import type { LinkEnding } from './connection-problem.ts';
+import type { DialledSocket } from './dialled-socket.ts';
+import type { LinkHandler, Outgoing, ServerLink } from './link.ts';
+import { Listeners } from './listeners.ts';
+import { messageReader } from './message-reader.ts';
+import { SharedInbox } from './shared-inbox.ts';
+import type { Subject } from './subject.ts';
+import type { LinkProblem, Unsubscribe } from './transport.ts';
 
 /**
  * The default payload limit. It applies over WebSocket when the server sets or reports no limit.

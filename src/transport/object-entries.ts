@@ -1,12 +1,12 @@
 import type { ConsumerOptsBuilder, JetStreamClient, JetStreamPublishOptions, JsMsg, NatsConnection } from 'nats.ws';
-import type { DurationMs } from '../domain/base/time';
-import { isRecord } from '../lib/is-record';
-import type { Result } from '../lib/result';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
-import { onAbort } from './listeners';
-import { consumerOpts, headers, NatsError } from './nats-library';
-import { isToken } from './subject';
-import type { Transport } from './transport';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isRecord } from '#lib/is-record.ts';
+import type { Result } from '#lib/result.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { onAbort } from './listeners.ts';
+import { consumerOpts, headers, NatsError } from './nats-library.ts';
+import { isToken } from './subject.ts';
+import type { Transport } from './transport.ts';
 
 /*
  * Reads and writes object store entries directly, because the client library's own code does not validate them: a

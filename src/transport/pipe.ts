@@ -1,7 +1,7 @@
-import { err, ok, type Result } from '../lib/result';
-import { nativeOf, openInbox, publishOver, statusOf, type ClientMessage } from './account-client';
-import type { Subject } from './subject';
-import type { Transport, TransportError } from './transport';
+import { err, ok, type Result } from '#lib/result.ts';
+import { nativeOf, openInbox, publishOver, statusOf, type ClientMessage } from './account-client.ts';
+import type { Subject } from './subject.ts';
+import type { Transport, TransportError } from './transport.ts';
 
 /** One inbox, for exchanges with too many messages to give each its own. It ends with the current socket. */
 export interface Pipe {

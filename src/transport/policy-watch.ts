@@ -1,4 +1,4 @@
-import { parseUrl } from './address';
+import { parseUrl } from './address.ts';
 
 /** Detects connections blocked by the Content Security Policy of this page or worker. */
 export interface PolicyWatch {

@@ -1,10 +1,10 @@
 import { gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { FakeDial, FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { ReconnectingTransport } from './reconnecting-transport';
-import { Reconnector } from './reconnector';
-import { subject } from './subject';
-import type { Reply } from './transport';
+import { FakeDial, FakeLink, FakeLinkClock, settle } from '#testing/fakes/fake-link.ts';
+import { ReconnectingTransport } from './reconnecting-transport.ts';
+import { Reconnector } from './reconnector.ts';
+import { subject } from './subject.ts';
+import type { Reply } from './transport.ts';
 
 const gzip = { headerBlock: new TextEncoder().encode('NATS/1.0\r\nContent-Encoding: gzip\r\n\r\n') };
 const question = subject('question');

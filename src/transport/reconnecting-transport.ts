@@ -1,15 +1,15 @@
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import type { ConnectionState } from '../domain/replies/observation';
-import type { Credentials } from '../domain/session/access/credentials';
-import { randomId } from '../lib/random-id';
-import { err, ok, type Result } from '../lib/result';
-import { exchange } from './exchange';
-import type { Dial, ServerLink } from './link';
-import { LinkSubscriptions } from './link-subscriptions';
-import { Listeners } from './listeners';
-import type { Reconnector } from './reconnector';
-import { subject as build, type Subject } from './subject';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { exchange } from './exchange.ts';
+import type { Dial, ServerLink } from './link.ts';
+import { LinkSubscriptions } from './link-subscriptions.ts';
+import { Listeners } from './listeners.ts';
+import type { Reconnector } from './reconnector.ts';
+import { subject as build, type Subject } from './subject.ts';
 import type {
   AnsweredRequest,
   ChangeOptions,
@@ -24,7 +24,7 @@ import type {
   Transport,
   TransportError,
   Unsubscribe,
-} from './transport';
+} from './transport.ts';
 
 export interface ReconnectingTransportOptions {
   readonly keeper: Reconnector;

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { FakeDial, FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { Reconnector } from './reconnector';
+import { FakeDial, FakeLink, FakeLinkClock, settle } from '#testing/fakes/fake-link.ts';
+import { Reconnector } from './reconnector.ts';
 
 let clock: FakeLinkClock;
 let dial: FakeDial;

@@ -1,13 +1,13 @@
-import type { Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import { err, ok, type Result } from '../lib/result';
-import { sleep } from '../lib/waiting';
-import { isAuthProblem } from './connection-problem';
-import { Heartbeat } from './heartbeat';
-import type { Dial, ServerLink } from './link';
-import { Listeners } from './listeners';
-import { StateHolder } from './state';
-import type { LinkProblem } from './transport';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { isAuthProblem } from './connection-problem.ts';
+import { Heartbeat } from './heartbeat.ts';
+import type { Dial, ServerLink } from './link.ts';
+import { Listeners } from './listeners.ts';
+import { StateHolder } from './state.ts';
+import type { LinkProblem } from './transport.ts';
 
 /** Delay before the next URL, and before retrying the whole list (ms). Each has ±50% jitter. */
 const nextUrlAfter: DurationMs = 100;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { err, ok, type Result } from '../lib/result';
-import { retryOnTimeout } from './retry-on-timeout';
-import type { TransportError } from './transport';
+import { err, ok, type Result } from '#lib/result.ts';
+import { retryOnTimeout } from './retry-on-timeout.ts';
+import type { TransportError } from './transport.ts';
 
 function asked(...answers: readonly Result<string, TransportError>[]) {
   const deadlines: number[] = [];

@@ -1,6 +1,6 @@
-import type { DurationMs } from '../domain/base/time';
-import type { Result } from '../lib/result';
-import type { TransportError } from './transport';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Result } from '#lib/result.ts';
+import type { TransportError } from './transport.ts';
 
 /** Deadline of each attempt (ms). */
 const first: DurationMs = 1000;

@@ -1,6 +1,6 @@
-import { randomId } from '../lib/random-id';
-import type { LinkHandler, ReplyInbox, ServerLink } from './link';
-import { anyToken, subject } from './subject';
+import { randomId } from '#lib/random-id.ts';
+import type { LinkHandler, ReplyInbox, ServerLink } from './link.ts';
+import { anyToken, subject } from './subject.ts';
 
 /** One wildcard subscription for the replies to all requests of a link, because an account may limit subscriptions. */
 export class SharedInbox {

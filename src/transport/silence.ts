@@ -1,6 +1,6 @@
-import type { Cancel, Clock } from '../domain/base/clock';
-import type { DurationMs } from '../domain/base/time';
-import type { ServerLink } from './link';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerLink } from './link.ts';
 
 /** A PONG queues behind large replies, so incoming bytes excuse it, but for at most this long (ms). */
 const maxPongDelay: DurationMs = 60_000;

@@ -1,5 +1,5 @@
-import type { ConnectionState } from '../domain/replies/observation';
-import { Listeners } from './listeners';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { Listeners } from './listeners.ts';
 
 /** The connection state and its listeners. */
 export class StateHolder {

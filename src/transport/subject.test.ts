@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
-import { anyTail, anyToken, isToken, subject, SubjectError, tokens } from './subject';
+import { fc, test } from '#testing/property.ts';
+import { anyTail, anyToken, isToken, subject, SubjectError, tokens } from './subject.ts';
 
 describe('a subject', () => {
   it('joins its tokens with dots', () => {

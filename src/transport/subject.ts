@@ -1,5 +1,5 @@
-import { isToken } from '../domain/base/token';
-import type { Brand } from '../lib/brand';
+import { isToken } from '#domain/base/token.ts';
+import type { Brand } from '#lib/brand.ts';
 
 export { isToken };
 

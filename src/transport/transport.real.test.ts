@@ -2,17 +2,17 @@ import { encodeOperator, encodeAccount, encodeUser } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser } from '@nats-io/nkeys';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket as NodeWebSocket } from 'ws';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../scripts/nats-server/lines.ts';
-import type { Clock } from '../domain/base/clock';
-import { localMs } from '../domain/base/time';
-import type { ConnectionState } from '../domain/replies/observation';
-import type { Credentials } from '../domain/session/access/credentials';
-import { connectTransport } from './connect';
-import { subject } from './subject';
-import type { ConnectOptions, LinkProblem, Transport } from './transport';
-import { contentEncodingOf } from './unpack';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { connectTransport } from './connect.ts';
+import { subject } from './subject.ts';
+import type { ConnectOptions, LinkProblem, Transport } from './transport.ts';
+import { contentEncodingOf } from './unpack.ts';
 
 // Node 20 has no built-in WebSocket.
 vi.stubGlobal('WebSocket', NodeWebSocket);

@@ -1,10 +1,10 @@
-import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { ConnectionState } from '../domain/replies/observation';
-import type { Credentials } from '../domain/session/access/credentials';
-import type { ProblemCause } from '../domain/session/access/errors';
-import type { Result } from '../lib/result';
-import type { ServerLink } from './link';
-import type { Subject } from './subject';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { ProblemCause } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import type { ServerLink } from './link.ts';
+import type { Subject } from './subject.ts';
 
 /** One connection to the cluster, over whichever of its URLs responds. Survives the loss of sockets and servers. */
 export interface Transport {

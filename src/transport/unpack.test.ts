@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { unpack } from './unpack';
+import { unpack } from './unpack.ts';
 
 const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 

@@ -1,5 +1,5 @@
-import { err, ok, type Result } from '../lib/result';
-import type { UnpackError } from './transport';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { UnpackError } from './transport.ts';
 
 export function contentEncodingOf(headerBlock: Uint8Array | undefined): string | undefined {
   return /\r\ncontent-encoding: *(\S+)/i.exec(new TextDecoder().decode(headerBlock))?.[1];

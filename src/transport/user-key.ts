@@ -10,7 +10,7 @@ interface NKeys {
 
 /** A new NKey for a user. */
 export async function createUserKey(): Promise<UserKey> {
-  const library: NKeys = await import('./nats-library');
+  const library: NKeys = await import('./nats-library.ts');
   const pair = library.nkeys.createUser();
   return { publicKey: pair.getPublicKey(), seed: new TextDecoder().decode(pair.getSeed()) };
 }

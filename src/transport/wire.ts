@@ -1,7 +1,7 @@
-import type { Credentials } from '../domain/session/access/credentials';
-import { ok, type Result } from '../lib/result';
-import { checkUrl, dialEnvironment } from './address';
-import type { LinkProblem } from './transport';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { checkUrl, dialEnvironment } from './address.ts';
+import type { LinkProblem } from './transport.ts';
 
 /** How a transport reaches servers. This is all that differs between a browser and the service. */
 export interface Wire {

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { Mark } from './mark';
-import { toneText, type Tone } from './tone';
+import { Mark } from './mark.tsx';
+import { toneText, type Tone } from './tone.ts';
 
 export interface ChipProps {
   /** Shows this tone's mark before the text. */

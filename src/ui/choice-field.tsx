@@ -1,5 +1,5 @@
 import { useId, type ReactNode } from 'react';
-import { FieldCaption, GroupCaption, type ConfigKeyProp } from './field-caption';
+import { FieldCaption, GroupCaption, type ConfigKeyProp } from './field-caption.tsx';
 
 interface RadioOption<Value extends string> {
   readonly value: Value;

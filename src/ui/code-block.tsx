@@ -1,6 +1,6 @@
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
-import { IconButton } from './button';
+import { IconButton } from './button.tsx';
 
 export interface CodeBlockProps {
   readonly text: string;

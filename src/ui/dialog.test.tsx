@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { Dialog } from './dialog';
+import { Dialog } from './dialog.tsx';
 
 const onClose = vi.fn<() => void>();
 const show = (holdsText: boolean) => {

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import { X } from 'lucide-react';
 import { useEffect, useId, useRef, type ReactNode } from 'react';
-import { IconButton } from './button';
-import { TableHostContext, useTableHost } from './data-table/table-context';
-import { pageSubject } from './page-subject';
-import { placeInVisibleBand } from './visible-band';
+import { IconButton } from './button.tsx';
+import { TableHostContext, useTableHost } from './data-table/table-context.ts';
+import { pageSubject } from './page-subject.ts';
+import { placeInVisibleBand } from './visible-band.ts';
 
 export interface DialogProps {
   readonly title: ReactNode;

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { CheckField, RadioField } from './choice-field';
-import { Select, TextArea, TextField } from './field';
+import { CheckField, RadioField } from './choice-field.tsx';
+import { Select, TextArea, TextField } from './field.tsx';
 
 afterEach(cleanup);
 

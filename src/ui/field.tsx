@@ -6,7 +6,7 @@ import {
   type SelectHTMLAttributes,
   type TextareaHTMLAttributes,
 } from 'react';
-import { FieldCaption, type ConfigKeyProp } from './field-caption';
+import { FieldCaption, type ConfigKeyProp } from './field-caption.tsx';
 
 const box =
   'w-full rounded-control border border-line-strong bg-canvas px-2 text-text placeholder:text-text-3 aria-invalid:border-crit disabled:text-text-3';

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import { useRef } from 'react';
-import { Kbd } from './kbd';
-import { useFilterKey } from './use-filter-key';
+import { Kbd } from './kbd.tsx';
+import { useFilterKey } from './use-filter-key.ts';
 
 export interface FilterFieldProps {
   readonly label: string;

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { fireEvent, screen } from '@testing-library/dom';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { keepFocus } from './keep-focus';
+import { keepFocus } from './keep-focus.ts';
 
 let keeping: AbortController;
 beforeEach(() => {

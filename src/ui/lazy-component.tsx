@@ -1,5 +1,5 @@
 import { lazy, Suspense, type ComponentType, type ReactNode } from 'react';
-import { useTranslation } from './translate';
+import { useTranslation } from './translate.ts';
 
 /**
  * Wraps a part of a page so that its code loads on first render. That can be hours after the page was opened, when its

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import type { Tone } from './tone';
+import type { Tone } from './tone.ts';
 
 const fill: Readonly<Record<Tone, string>> = {
   ok: 'text-ok',

@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import { ChevronDown } from 'lucide-react';
 import type { FocusEvent, KeyboardEvent } from 'react';
-import { Button } from './button';
-import { Popover } from './popover';
+import { Button } from './button.tsx';
+import { Popover } from './popover.tsx';
 
 /** A link or a command. */
 export type MenuItem = { readonly label: string } & ({ readonly href: string } | { readonly onChoose: () => void });

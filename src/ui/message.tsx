@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import { useTranslation, type MessageKey, type MessageValues } from './translate';
+import { useTranslation, type MessageKey, type MessageValues } from './translate.ts';
 
 interface MessageProps {
   readonly id: MessageKey;

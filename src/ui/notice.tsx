@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { CodeBlock } from './code-block';
-import { Mark } from './mark';
-import { toneText, toneTint, type Tone } from './tone';
+import { CodeBlock } from './code-block.tsx';
+import { Mark } from './mark.tsx';
+import { toneText, toneTint, type Tone } from './tone.ts';
 
 export interface NoticeProps {
   readonly tone: Tone;

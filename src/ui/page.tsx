@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { useContext, type ReactNode } from 'react';
-import { TableHostContext, useTableHost } from './data-table/table-context';
-import { PageBannerContext } from './page-banner';
+import { TableHostContext, useTableHost } from './data-table/table-context.ts';
+import { PageBannerContext } from './page-banner.ts';
 
 export interface PageProps {
   readonly title: ReactNode;

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { useId, type ReactNode } from 'react';
-import { TableHostContext, useTableHost } from './data-table/table-context';
+import { TableHostContext, useTableHost } from './data-table/table-context.ts';
 
 export interface PanelProps {
   readonly title: ReactNode;

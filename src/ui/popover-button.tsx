@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { Button, IconButton } from './button';
-import { Popover } from './popover';
+import { Button, IconButton } from './button.tsx';
+import { Popover } from './popover.tsx';
 
 export interface PopoverButtonProps {
   readonly label: string;

@@ -9,7 +9,7 @@ import {
   type KeyboardEventHandler,
   type ReactNode,
 } from 'react';
-import { fitHeight, place } from './place';
+import { fitHeight, place } from './place.ts';
 
 export interface PopoverProps {
   readonly label: string;

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { saveFile } from './save-file';
+import { saveFile } from './save-file.ts';
 
 const kept: Blob[] = [];
 const saved: string[] = [];

@@ -1,5 +1,5 @@
-import { fileName } from '../lib/file-name';
-import { pageSubject } from './page-subject';
+import { fileName } from '#lib/file-name.ts';
+import { pageSubject } from './page-subject.ts';
 
 /** How long a browser may take to start the download, in ms. */
 const revokeDelayMs = 30_000;

@@ -1,4 +1,4 @@
-import { Button } from './button';
+import { Button } from './button.tsx';
 
 interface SegmentedProps<Id extends string> {
   readonly label: string;

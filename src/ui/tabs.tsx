@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { useId, type KeyboardEvent, type ReactNode } from 'react';
-import { TableHostContext, useTableHost } from './data-table/table-context';
+import { TableHostContext, useTableHost } from './data-table/table-context.ts';
 
 interface Tab<Id extends string> {
   readonly id: Id;

@@ -1,6 +1,6 @@
 import i18next from 'i18next';
-import { preferences } from '../lib/storage';
-import { setUtc } from '../text/locale';
+import { preferences } from '#lib/storage.ts';
+import { setUtc } from '#text/locale.ts';
 
 const storageKey = 'conclave.timeZone';
 

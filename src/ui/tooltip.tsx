@@ -1,5 +1,5 @@
 import { useId, useRef, type ReactNode } from 'react';
-import { place } from './place';
+import { place } from './place.ts';
 
 export interface TooltipProps {
   /** Shown on hover and focus. */

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { englishTranslator } from '../testing/messages';
-import { setMessageContext } from './translate';
+import { englishTranslator } from '#testing/messages.ts';
+import { setMessageContext } from './translate.ts';
 
 afterEach(() => setMessageContext(null));
 

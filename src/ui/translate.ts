@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import { createStore, useStore } from 'zustand';
-import { translate, type Translate } from '../text/translator';
+import { translate, type Translate } from '#text/translator.ts';
 
-export { setMessageContext, type MessageKey, type MessageValues, type Translate } from '../text/translator';
+export { setMessageContext, type MessageKey, type MessageValues, type Translate } from '#text/translator.ts';
 
 // All components share one translator. The hook of react-i18next copies the instance for each, which slows down tables.
 const translator = createStore(() => ({ t: translate(i18next.t) }));

@@ -1,5 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { isTyping } from './keys';
+import { isTyping } from './keys.ts';
 
 /** `/` selects the text of a page's filter from anywhere on the page. */
 export function useFilterKey(filter: RefObject<HTMLInputElement | null>): void {

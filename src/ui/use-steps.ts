@@ -1,5 +1,5 @@
 import { startTransition, useEffect, useMemo, useRef, useState } from 'react';
-import { finish, type Steps } from '../lib/steps';
+import { finish, type Steps } from '#lib/steps.ts';
 
 type Work<Value> = () => Steps<Value>;
 

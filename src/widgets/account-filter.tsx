@@ -1,8 +1,8 @@
-import type { AccountId } from '../domain/base/ids';
-import type { AccountModel } from '../domain/cluster/model/cluster-model';
-import { literal } from '../text/literal';
-import { Select } from '../ui/field';
-import { useTranslation } from '../ui/translate';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { AccountModel } from '#domain/cluster/model/cluster-model.ts';
+import { literal } from '#text/literal.ts';
+import { Select } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface AccountFilterProps {
   /** `null`: not known yet. */

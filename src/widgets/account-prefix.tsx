@@ -1,5 +1,5 @@
-import { Name } from './name';
-import { useHasOneAccount } from './one-account';
+import { Name } from './name.tsx';
+import { useHasOneAccount } from './one-account.ts';
 
 /** `APP / ` before a stream's name, if the cluster has several accounts. */
 export function AccountPrefix({ name, isShort = false }: { readonly name: string; readonly isShort?: boolean }) {

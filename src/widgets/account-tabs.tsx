@@ -1,5 +1,5 @@
-import { LinkTabs } from '../ui/link-tabs';
-import { useTranslation } from '../ui/translate';
+import { LinkTabs } from '#ui/link-tabs.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 const tabs = ['usage', 'access'] as const;
 type Tab = (typeof tabs)[number];

@@ -1,7 +1,7 @@
-import { formatAge } from '../text/format';
-import { formatExact } from '../text/locale';
-import { useTranslation } from '../ui/translate';
-import { useNow } from '../ui/use-now';
+import { formatAge } from '#text/format.ts';
+import { formatExact } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /**
  * Shows the ticking time since `at` (browser time, ms since 1970), with the exact time on hover. Set `ago` where it

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { VerifiedResult } from '../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { englishTranslator } from '../testing/messages';
-import { commandTargetPath, describeOutcome } from './command-text';
+import type { VerifiedResult } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { commandTargetPath, describeOutcome } from './command-text.ts';
 
 it('the target of an action starts with the account name', () => {
   const [account, domain] = [accountId('AKEY'), domainName('')];

@@ -1,10 +1,10 @@
-import type { Command, Outcome, PeerTarget, VerifiedResult } from '../domain/actions/commands/command';
-import { subjectOf } from '../domain/actions/commands/subject';
-import { formatCount, formatDuration } from '../text/format';
-import { literal } from '../text/literal';
-import { formatList, formatMoment, joinSentences } from '../text/locale';
-import type { Tone } from '../ui/tone';
-import type { Translate } from '../ui/translate';
+import type { Command, Outcome, PeerTarget, VerifiedResult } from '#domain/actions/commands/command.ts';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { formatCount, formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, formatMoment, joinSentences } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Returns a meta group peer's server name, or its ID if it has none. */
 export function targetText(target: PeerTarget): string {
@@ -12,7 +12,7 @@ export function targetText(target: PeerTarget): string {
 }
 
 /** A command's message key is the name of its action. */
-export { actionNameOf as commandMessageKey } from '../domain/actions/commands/action-name';
+export { actionNameOf as commandMessageKey } from '#domain/actions/commands/action-name.ts';
 
 /** Returns a command's target as a path of names. `nameOf` resolves an account's display name. */
 export function commandTargetPath(command: Command, nameOf: (account: string) => string): string {

@@ -1,4 +1,4 @@
-import { useTranslation } from '../ui/translate';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Leads to the one place that says what more access would bring. `null`: that is up to a provider. */
 export function MoreAccessLink({ href }: { readonly href: string | null }) {

@@ -1,5 +1,5 @@
 import { Crown as Glyph } from 'lucide-react';
-import { useTranslation } from '../ui/translate';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Leadership is a role, not a status, so it is shown as a glyph and never as a colour. */
 export function Crown() {

@@ -1,4 +1,4 @@
-import { max, type Count } from '../domain/base/count';
+import { max, type Count } from '#domain/base/count.ts';
 import type {
   ConsumerModel,
   MetaGroup,
@@ -6,8 +6,8 @@ import type {
   ReplicaModel,
   ServerModel,
   StreamModel,
-} from '../domain/cluster/model/cluster-model';
-import { peerMark } from './presence';
+} from '#domain/cluster/model/cluster-model.ts';
+import { peerMark } from './presence.tsx';
 
 /**
  * A screen's state in machine-readable form. Truthfulness tests read these attributes from the page, not from the model

@@ -1,5 +1,5 @@
-import { formatClock, formatDay, formatMoment } from '../text/locale';
-import { useNow } from '../ui/use-now';
+import { formatClock, formatDay, formatMoment } from '#text/locale.ts';
+import { useNow } from '#ui/use-now.ts';
 
 export const isSameDay = (a: number, b: number) => formatDay(a) === formatDay(b);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatExactDuration } from './exact-duration';
+import { formatExactDuration } from './exact-duration.ts';
 
 it.each([
   [250, '250 ms'],

@@ -1,6 +1,6 @@
-import type { DurationMs } from '../domain/base/time';
-import { goDuration } from '../domain/config/schema/duration';
-import { formatDuration } from '../text/format';
+import type { DurationMs } from '#domain/base/time.ts';
+import { goDuration } from '#domain/config/schema/duration.ts';
+import { formatDuration } from '#text/format.ts';
 
 /** Below each length, the smallest unit that `formatDuration` shows. */
 const precisions = [

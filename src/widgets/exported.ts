@@ -1,8 +1,8 @@
-import type { Count } from '../domain/base/count';
-import type { Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
-import type { FaultTolerance } from '../domain/cluster/placement/row';
-import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
-import type { StoreStatus } from '../domain/cluster/raft/store-status';
+import type { Count } from '#domain/base/count.ts';
+import type { Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FaultTolerance } from '#domain/cluster/placement/row.ts';
+import type { ContactStatus, LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { StoreStatus } from '#domain/cluster/raft/store-status.ts';
 
 /* Values for the exports of tables. They are a format: the same in every language and every release. */
 

@@ -1,10 +1,10 @@
-import type { HealthMark } from '../domain/cluster/model/cluster-model';
-import type { FailureState } from '../domain/cluster/model/failure-state';
-import { isSent, type TrackedMessage, type ResendAttempt } from '../domain/failures/tracked-message';
-import { formatCount } from '../text/format';
-import { literal } from '../text/literal';
-import { joinFacts, withLabel } from '../text/locale';
-import type { Translate } from '../text/translator';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import type { FailureState } from '#domain/cluster/model/failure-state.ts';
+import { isSent, type TrackedMessage, type ResendAttempt } from '#domain/failures/tracked-message.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts, withLabel } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
 
 export const failureMarks: Readonly<Record<FailureState, HealthMark>> = {
   waiting: 'warn',

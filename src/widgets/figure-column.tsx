@@ -1,7 +1,7 @@
-import { add, compare, type Count } from '../domain/base/count';
-import { formatBytesParts, formatTallyParts } from '../text/format';
-import type { Column } from '../ui/data-table/column';
-import { Quantity } from './quantity';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import { formatBytesParts, formatTallyParts } from '#text/format.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { Quantity } from './quantity.tsx';
 
 type Unit = 'count' | 'bytes';
 

@@ -1,5 +1,5 @@
-import type { Lack } from '../domain/session/access/grants';
-import type { Translate } from '../ui/translate';
+import type { Lack } from '#domain/session/access/grants.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Why something is not offered, as a sentence. */
 export function describeLack(t: Translate, lack: Lack): string {

@@ -1,4 +1,4 @@
-import type { MessageRate, ServerModel } from '../domain/cluster/model/cluster-model';
+import type { MessageRate, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 
 /**
  * Picks the rate that servers are compared by: client messages if every server counts them separately, otherwise all

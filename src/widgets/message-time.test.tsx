@@ -1,14 +1,14 @@
 // @vitest-environment jsdom
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { serverMs } from '../domain/base/time';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { toStaleStream } from '../domain/cluster/model/stale-model';
-import type { StreamState } from '../domain/replies/jsz';
-import { aCluster, at, clockSkew, streamState } from '../testing/builders';
-import { loadEnglishMessages } from '../testing/messages';
-import { modelOf, streamIn } from '../testing/replay';
-import { byMessageTime, MessageTime, type StreamEnd } from './message-time';
+import { serverMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { toStaleStream } from '#domain/cluster/model/stale-model.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import { aCluster, at, clockSkew, streamState } from '#testing/builders.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { byMessageTime, MessageTime, type StreamEnd } from './message-time.tsx';
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: at(0) });

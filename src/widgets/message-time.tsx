@@ -1,8 +1,8 @@
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { formatAge, unknownText } from '../text/format';
-import { formatExact } from '../text/locale';
-import { useTranslation } from '../ui/translate';
-import { useNow } from '../ui/use-now';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { formatAge, unknownText } from '#text/format.ts';
+import { formatExact } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /** Whether a stream's values are the last known ones. */
 export function isLastKnown({ source, mark }: StreamModel): boolean {

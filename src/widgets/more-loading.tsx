@@ -1,5 +1,5 @@
-import { Chip } from '../ui/chip';
-import { useTranslation } from '../ui/translate';
+import { Chip } from '#ui/chip.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Stands beside a count that is not final yet. */
 export function MoreLoading() {

@@ -1,7 +1,7 @@
-import { unknownText } from '../text/format';
-import type { Column } from '../ui/data-table/column';
-import type { NameKind } from '../ui/names/name-scope';
-import { Name } from './name';
+import { unknownText } from '#text/format.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { NameKind } from '#ui/names/name-scope.tsx';
+import { Name } from './name.tsx';
 
 /** The parts of a column that shows one name in each row. `read` returns `null` if there is none. */
 export function nameCell<Row>(

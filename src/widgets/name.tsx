@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { useCallback } from 'react';
-import { literal, shorten } from '../text/literal';
-import { maxNameLength, shortName } from '../text/name-label';
-import { fitLabel } from '../ui/names/fit-label';
-import { useSiblings, type NameKind } from '../ui/names/name-scope';
+import { literal, shorten } from '#text/literal.ts';
+import { maxNameLength, shortName } from '#text/name-label.ts';
+import { fitLabel } from '#ui/names/fit-label.ts';
+import { useSiblings, type NameKind } from '#ui/names/name-scope.tsx';
 
 /** Longer texts may not fit, so they can wrap and get a title. */
 const fits = 12;

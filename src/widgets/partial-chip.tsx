@@ -1,13 +1,13 @@
-import type { RoundModel } from '../domain/cluster/model/cluster-model';
-import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
-import type { ConnectionState, RequestKind } from '../domain/replies/observation';
-import { formatShare } from '../text/format';
-import { formatClock, formatList, formatNumber } from '../text/locale';
-import { fullName } from '../text/name-label';
-import { Chip } from '../ui/chip';
-import { MarkExportsPartial } from '../ui/data-table/table-context';
-import { Tooltip } from '../ui/tooltip';
-import { useTranslation } from '../ui/translate';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import type { LoadProgress, Summary } from '#domain/cluster/model/summary.ts';
+import type { ConnectionState, RequestKind } from '#domain/replies/observation.ts';
+import { formatShare } from '#text/format.ts';
+import { formatClock, formatList, formatNumber } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { Chip } from '#ui/chip.tsx';
+import { MarkExportsPartial } from '#ui/data-table/table-context.ts';
+import { Tooltip } from '#ui/tooltip.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 export interface PartialChipProps {
   /** `null` before the first model. */

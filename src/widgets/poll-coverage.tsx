@@ -1,10 +1,10 @@
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import { shortestPeriods, type PollPeriods } from '../domain/replies/observation';
-import { formatDuration } from '../text/format';
-import { Chip } from '../ui/chip';
-import { Notice } from '../ui/notice';
-import { Tooltip } from '../ui/tooltip';
-import { useTranslation } from '../ui/translate';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { shortestPeriods, type PollPeriods } from '#domain/replies/observation.ts';
+import { formatDuration } from '#text/format.ts';
+import { Chip } from '#ui/chip.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Tooltip } from '#ui/tooltip.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Says how old a list may be, once the poll budget has made that longer than in a small cluster. */
 export function PeriodChip({

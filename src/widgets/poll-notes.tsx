@@ -1,6 +1,6 @@
-import type { LocalMs } from '../domain/base/time';
-import { joinSentences } from '../text/locale';
-import { Age } from './age';
+import type { LocalMs } from '#domain/base/time.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Age } from './age.tsx';
 
 /** The foot of a polled list: how to read it, and its age. */
 export function PollNotes({ notes, at }: { readonly notes: readonly string[]; readonly at: LocalMs }) {

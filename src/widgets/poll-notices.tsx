@@ -1,9 +1,9 @@
-import { serverPollPeriod, type Polled, type ServerPoll } from '../domain/cluster/model/server-poll';
-import { formatDuration } from '../text/format';
-import { literal } from '../text/literal';
-import { formatClock, formatList } from '../text/locale';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import { serverPollPeriod, type Polled, type ServerPoll } from '#domain/cluster/model/server-poll.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatClock, formatList } from '#text/locale.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Says that a poll's result is out of date or rarely renewed, and which servers it lacks. */
 export function PollNotices({ poll: { value, failure } }: { readonly poll: Polled<ServerPoll> }) {

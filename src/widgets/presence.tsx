@@ -1,9 +1,9 @@
-import type { LocalMs } from '../domain/base/time';
-import type { HealthMark, MetaPeer, Presence } from '../domain/cluster/model/cluster-model';
-import { isLate } from '../domain/cluster/model/presence';
-import { Message } from '../ui/message';
-import { useTranslation, type MessageKey } from '../ui/translate';
-import { Age } from './age';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { HealthMark, MetaPeer, Presence } from '#domain/cluster/model/cluster-model.ts';
+import { isLate } from '#domain/cluster/model/presence.ts';
+import { Message } from '#ui/message.tsx';
+import { useTranslation, type MessageKey } from '#ui/translate.ts';
+import { Age } from './age.tsx';
 
 /** Returns the message key under `model:presence`. */
 export function presenceKey(presence: Presence) {

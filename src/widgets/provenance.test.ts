@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { englishTranslator } from '../testing/messages';
-import type { Translate } from '../ui/translate';
-import { provenanceLabel } from './provenance';
+import { englishTranslator } from '#testing/messages.ts';
+import type { Translate } from '#ui/translate.ts';
+import { provenanceLabel } from './provenance.ts';
 
 let t: Translate;
 beforeAll(async () => {

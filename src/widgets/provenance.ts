@@ -1,6 +1,6 @@
-import { formatClock, formatMoment } from '../text/locale';
-import { fullName } from '../text/name-label';
-import type { Translate } from '../ui/translate';
+import { formatClock, formatMoment } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** The source and time of a value. */
 export interface Provenance {

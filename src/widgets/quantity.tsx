@@ -1,5 +1,5 @@
-import { joinValueAndUnit, type FormattedValue } from '../text/format';
-import { Amount } from '../ui/key-values';
+import { joinValueAndUnit, type FormattedValue } from '#text/format.ts';
+import { Amount } from '#ui/key-values.tsx';
 
 interface QuantityProps {
   readonly reading: FormattedValue;

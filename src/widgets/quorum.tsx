@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
-import type { Quorum } from '../domain/cluster/raft/quorum';
-import { formatCount } from '../text/format';
-import { Message } from '../ui/message';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import { formatCount } from '#text/format.ts';
+import { Message } from '#ui/message.tsx';
 
 /** How many peers are up, out of how many, and how many the group needs. */
 export function QuorumText({ quorum: { have, need, of } }: { readonly quorum: Quorum }) {

@@ -2,12 +2,12 @@
 import { cleanup, render } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { localMs } from '../domain/base/time';
-import type { Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
-import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
-import type { StoreStatus } from '../domain/cluster/raft/store-status';
-import { loadEnglishMessages } from '../testing/messages';
-import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from './replica-status';
+import { localMs } from '#domain/base/time.ts';
+import type { Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ContactStatus, LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { StoreStatus } from '#domain/cluster/raft/store-status.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from './replica-status.tsx';
 
 const now = new Date(2026, 10, 21, 1, 4, 0).getTime();
 

@@ -1,13 +1,13 @@
-import type { HealthMark, Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
-import { isInLameDuck } from '../domain/cluster/model/presence';
-import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
-import type { CatchUp } from '../domain/cluster/raft/store-status';
-import { formatDuration, formatLastSeen, formatShare, unknownText } from '../text/format';
-import { formatClock, joinFacts } from '../text/locale';
-import { Mark as MarkGlyph } from '../ui/mark';
-import { useTranslation, type Translate } from '../ui/translate';
-import { isUnremarkable, PresenceLabel, presenceTextClass } from './presence';
-import { Status } from './status';
+import type { HealthMark, Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInLameDuck } from '#domain/cluster/model/presence.ts';
+import type { ContactStatus, LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { CatchUp } from '#domain/cluster/raft/store-status.ts';
+import { formatDuration, formatLastSeen, formatShare, unknownText } from '#text/format.ts';
+import { formatClock, joinFacts } from '#text/locale.ts';
+import { Mark as MarkGlyph } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { isUnremarkable, PresenceLabel, presenceTextClass } from './presence.tsx';
+import { Status } from './status.tsx';
 
 /**
  * Status 1: contact. A replica on a server that is not responding shows as such, regardless of when its leader last saw

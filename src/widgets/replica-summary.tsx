@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
-import type { ReplicaModel } from '../domain/cluster/model/cluster-model';
-import { Mark } from '../ui/mark';
-import { useTranslation } from '../ui/translate';
-import { Crown } from './crown';
-import { Name } from './name';
+import type { ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Crown } from './crown.tsx';
+import { Name } from './name.tsx';
 
 /** In px, as {@link ReplicaSummary} draws them: a replica's mark with its gaps, and the crown less the first gap. */
 const beside = { replica: 20, line: 8 };

@@ -1,10 +1,10 @@
 import { Bell, BellOff } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { MutedServer } from '../domain/cluster/diagnosis/incident';
-import { literal } from '../text/literal';
-import { formatClock, formatMoment } from '../text/locale';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import type { MutedServer } from '#domain/cluster/diagnosis/incident.ts';
+import { literal } from '#text/literal.ts';
+import { formatClock, formatMoment } from '#text/locale.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface ServerMuteProps {
   readonly mute: MutedServer;

@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { ServerModel } from '../domain/cluster/model/cluster-model';
-import { toStaleServer } from '../domain/cluster/model/stale-model';
-import { loadEnglishMessages } from '../testing/messages';
-import { modelFixture, type FixtureName } from '../testing/model-fixtures';
-import { stubWindowSize } from '../testing/window-size';
-import { ServerTable, useServerColumns } from './server-table';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { toStaleServer } from '#domain/cluster/model/stale-model.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { modelFixture, type FixtureName } from '#testing/model-fixtures.ts';
+import { stubWindowSize } from '#testing/window-size.ts';
+import { ServerTable, useServerColumns } from './server-table.tsx';
 
 beforeAll(stubWindowSize);
 beforeAll(loadEnglishMessages);

@@ -1,15 +1,15 @@
 import { useMemo, type ReactNode } from 'react';
-import type { ServerModel } from '../domain/cluster/model/cluster-model';
-import { compareNames } from '../lib/compare-names';
-import type { Sort } from '../ui/data-table/column';
-import { DataTable } from '../ui/data-table/data-table';
-import { useTranslation } from '../ui/translate';
-import { serverAttributes } from './data-attributes';
-import { comparableRateKind } from './message-rate';
-import { contentColumns, reportColumns } from './server-columns/contents';
-import { clusterColumn, nameColumn, tagsColumn, versionColumn } from './server-columns/identity';
-import type { ServerColumn } from './server-columns/number-column';
-import { healthColumn, processColumns } from './server-columns/process';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import type { Sort } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { serverAttributes } from './data-attributes.ts';
+import { comparableRateKind } from './message-rate.ts';
+import { contentColumns, reportColumns } from './server-columns/contents.tsx';
+import { clusterColumn, nameColumn, tagsColumn, versionColumn } from './server-columns/identity.tsx';
+import type { ServerColumn } from './server-columns/number-column.tsx';
+import { healthColumn, processColumns } from './server-columns/process.tsx';
 
 export interface ServerTableProps {
   /** Names the column choice and the exports. Each set of columns needs its own. */

@@ -1,7 +1,7 @@
-import type { OverBudget } from '../domain/account/content-budget';
-import type { OpError } from '../domain/session/access/errors';
-import { formatBytes } from '../text/format';
-import type { Translate } from '../ui/translate';
+import type { OverBudget } from '#domain/account/content-budget.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { formatBytes } from '#text/format.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Why the service has not run a request, as a sentence. `null`: the error is of another kind. */
 export function describeServiceRefusal(t: Translate, error: OpError): string | null {

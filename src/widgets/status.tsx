@@ -1,6 +1,6 @@
-import type { HealthMark as MarkValue } from '../domain/cluster/model/cluster-model';
-import { Mark } from '../ui/mark';
-import { toneText } from '../ui/tone';
+import type { HealthMark as MarkValue } from '#domain/cluster/model/cluster-model.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
 
 /** A mark with its label: colour, shape and text together. */
 export function Status({ mark, word }: { readonly mark: MarkValue; readonly word: string }) {

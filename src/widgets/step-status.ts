@@ -1,8 +1,8 @@
-import type { SequenceStepState, StopReason } from '../domain/actions/steps/run-steps';
-import type { HealthMark } from '../domain/cluster/model/cluster-model';
-import { literal } from '../text/literal';
-import type { Translate } from '../text/translator';
-import { describeServiceRefusal } from './service-refusal';
+import type { SequenceStepState, StopReason } from '#domain/actions/steps/run-steps.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#text/translator.ts';
+import { describeServiceRefusal } from './service-refusal.ts';
 
 export function stepStatus(
   t: Translate,

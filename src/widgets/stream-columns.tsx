@@ -1,22 +1,22 @@
-import { compare, type Count } from '../domain/base/count';
-import type { HealthMark, StreamModel } from '../domain/cluster/model/cluster-model';
-import { conditionOf } from '../domain/cluster/model/health';
-import { compareStreams } from '../domain/cluster/model/stream-order';
-import { compareNames } from '../lib/compare-names';
-import { formatCount, formatTallyParts, unknownText, type FormattedValue } from '../text/format';
-import { formatMoment } from '../text/locale';
-import type { Column, RowTone } from '../ui/data-table/column';
-import { useTranslation, type Translate } from '../ui/translate';
-import { Age } from './age';
-import { leaderOf } from './data-attributes';
-import { exportedTime } from './exported';
-import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time';
-import { Name } from './name';
-import { nameCell } from './name-cell';
-import { provenanceLabel } from './provenance';
-import { Quantity } from './quantity';
-import { ReplicaSummary, replicasWidth } from './replica-summary';
-import { Status } from './status';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { HealthMark, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf } from '#domain/cluster/model/health.ts';
+import { compareStreams } from '#domain/cluster/model/stream-order.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { formatCount, formatTallyParts, unknownText, type FormattedValue } from '#text/format.ts';
+import { formatMoment } from '#text/locale.ts';
+import type { Column, RowTone } from '#ui/data-table/column.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Age } from './age.tsx';
+import { leaderOf } from './data-attributes.ts';
+import { exportedTime } from './exported.ts';
+import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time.tsx';
+import { Name } from './name.tsx';
+import { nameCell } from './name-cell.tsx';
+import { provenanceLabel } from './provenance.ts';
+import { Quantity } from './quantity.tsx';
+import { ReplicaSummary, replicasWidth } from './replica-summary.tsx';
+import { Status } from './status.tsx';
 
 /* The parts that all lists of streams share, whether they show them as streams or as buckets. */
 

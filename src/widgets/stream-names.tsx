@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { NameScope, type NameReaders } from '../ui/names/name-scope';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { NameScope, type NameReaders } from '#ui/names/name-scope.tsx';
 
 export const streamNames: NameReaders<{ readonly name: string }> = { stream: ({ name }) => name };
 

@@ -1,15 +1,15 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Count } from '../domain/base/count';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { compareStreams } from '../domain/cluster/model/stream-order';
-import type { RowTrend } from '../domain/cluster/trends/trend';
-import { isRecord } from '../lib/is-record';
-import { formatBytesParts, unknownText } from '../text/format';
-import type { Sort } from '../ui/data-table/column';
-import { DataTable } from '../ui/data-table/data-table';
-import type { RowChoice } from '../ui/data-table/use-row-choice';
-import { useTranslation, type Translate } from '../ui/translate';
-import { leaderOf, streamAttributes } from './data-attributes';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { compareStreams } from '#domain/cluster/model/stream-order.ts';
+import type { RowTrend } from '#domain/cluster/trends/trend.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { formatBytesParts, unknownText } from '#text/format.ts';
+import type { Sort } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import type { RowChoice } from '#ui/data-table/use-row-choice.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { leaderOf, streamAttributes } from './data-attributes.ts';
 import {
   commonColumns,
   consumersOf,
@@ -20,8 +20,8 @@ import {
   streamTone,
   textColumn,
   type StreamColumn,
-} from './stream-columns';
-import { growthColumn, rateColumn, sparkColumn } from './trends/trend-columns';
+} from './stream-columns.tsx';
+import { growthColumn, rateColumn, sparkColumn } from './trends/trend-columns.tsx';
 
 export interface StreamTableProps {
   readonly streams: readonly StreamModel[];

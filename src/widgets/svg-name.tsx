@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react';
-import { useSiblings, type NameKind } from '../ui/names/name-scope';
-import { nameInWidth } from './text-width';
+import { useSiblings, type NameKind } from '#ui/names/name-scope.tsx';
+import { nameInWidth } from './text-width.ts';
 
 interface SvgNameProps extends ComponentProps<'text'> {
   readonly name: string;

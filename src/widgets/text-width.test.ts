@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameInWidth, widthInCharacters } from './text-width';
+import { nameInWidth, widthInCharacters } from './text-width.ts';
 
 it.each([
   ['', 0],

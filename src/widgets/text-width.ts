@@ -1,5 +1,5 @@
-import { noSiblings } from '../lib/names/siblings';
-import { shortName } from '../text/name-label';
+import { noSiblings } from '#lib/names/siblings.ts';
+import { shortName } from '#text/name-label.ts';
 
 /** Chinese, Japanese and Korean characters, full-width forms and emoji. */
 const wide = /[\p{sc=Han}\p{sc=Hangul}\p{Emoji_Presentation}\u3000-\u30ff\uff01-\uff60]/gu;

@@ -1,6 +1,6 @@
-import { Button } from '../ui/button';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Says that Conclave has been upgraded, and offers a reload. */
 export function UpgradeNotice({ onReload }: { readonly onReload: () => void }) {

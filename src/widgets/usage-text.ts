@@ -1,7 +1,7 @@
-import type { Count, Limit } from '../domain/base/count';
-import { formatBytes } from '../text/format';
-import { joinFacts } from '../text/locale';
-import type { Translate } from '../ui/translate';
+import type { Count, Limit } from '#domain/base/count.ts';
+import { formatBytes } from '#text/format.ts';
+import { joinFacts } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** `1.2 GiB used · 4 GiB reserved · limit 10 GiB`. All values are bytes. */
 export function describeUsage(t: Translate, used: Count, reserved: Limit, limit: Limit): string {

@@ -1,9 +1,9 @@
-import type { MetaPeer } from '../domain/cluster/model/cluster-model';
-import { isInLameDuck } from '../domain/cluster/model/presence';
-import { formatAge, formatLastSeen } from '../text/format';
-import { useTranslation, type Translate } from '../ui/translate';
-import { useNow } from '../ui/use-now';
-import { isUnremarkable, presenceKey, presenceSince } from './presence';
+import type { MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { isInLameDuck } from '#domain/cluster/model/presence.ts';
+import { formatAge, formatLastSeen } from '#text/format.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { isUnremarkable, presenceKey, presenceSince } from './presence.tsx';
 
 export interface PeerStatusText {
   /** Whether the peer is responding and when the leader last saw it: `seen 0.3 s ago`, `not responding 14 s`. */

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { verdictOf, type StreamVerification } from '../domain/runs/verification';
-import { formatMoment } from '../text/locale';
-import { describeComparison, describeHindrance } from '../text/verification';
-import { useTranslation } from '../ui/translate';
-import { Status } from './status';
+import { verdictOf, type StreamVerification } from '#domain/runs/verification.ts';
+import { formatMoment } from '#text/locale.ts';
+import { describeComparison, describeHindrance } from '#text/verification.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Status } from './status.tsx';
 
 const marks = {
   never: 'unknown',

@@ -1,5 +1,5 @@
-import type { ServerModel } from '../domain/cluster/model/cluster-model';
-import { isZoneTag } from '../domain/cluster/model/zones';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isZoneTag } from '#domain/cluster/model/zones.ts';
 
 /** Returns a lookup from server name to zone tag, which is empty if the server has none. */
 export function zoneOf(servers: readonly ServerModel[]): (server: string) => string {

@@ -1,6 +1,6 @@
-import type { Limit } from '../domain/base/count';
-import { accountId, domainName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
+import type { Limit } from '#domain/base/count.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
 import type {
   AccountClaims,
   AccountInfoReply,
@@ -9,7 +9,7 @@ import type {
   PerAccountReply,
   TierInfo,
   TierLimits,
-} from '../domain/replies/accounts';
+} from '#domain/replies/accounts.ts';
 import {
   counter,
   entries,
@@ -24,8 +24,8 @@ import {
   text,
   textOrNull,
   type ReplyFields,
-} from './decode';
-import { apiFamily, systemFamily, tenantFamily } from './family';
+} from './decode.ts';
+import { apiFamily, systemFamily, tenantFamily } from './family.ts';
 
 /** `$SYS.REQ.ACCOUNT.PING.STATZ` */
 export const statzReply = systemFamily<PerAccountReply<AccountStatz>>('STATZ', (data, server) => ({

@@ -1,8 +1,8 @@
-import { accountId } from '../domain/base/ids';
-import type { ServiceImport, SubjectMapping } from '../domain/replies/accounts';
-import type { AccountzReply } from '../domain/replies/servers';
-import { entries, field, fields, flag, list, text, named, nameOrNull, optional, rows } from './decode';
-import { systemFamily } from './family';
+import { accountId } from '#domain/base/ids.ts';
+import type { ServiceImport, SubjectMapping } from '#domain/replies/accounts.ts';
+import type { AccountzReply } from '#domain/replies/servers.ts';
+import { entries, field, fields, flag, list, text, named, nameOrNull, optional, rows } from './decode.ts';
+import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.ACCOUNTZ` without an account in the request. */
 export const accountzReply = systemFamily<AccountzReply>('ACCOUNTZ', (data, server) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { advisoryEvent } from './advisory';
+import { advisoryEvent } from './advisory.ts';
 
 const type = (name: string) => `io.nats.jetstream.advisory.v1.${name}`;
 const head = { id: 'abc', timestamp: '2026-08-21T10:00:00.5Z' };

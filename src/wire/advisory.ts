@@ -7,8 +7,8 @@ import {
   serverName,
   streamName,
   type DomainName,
-} from '../domain/base/ids';
-import type { Advisory, AssetEvent } from '../domain/replies/observation';
+} from '#domain/base/ids.ts';
+import type { Advisory, AssetEvent } from '#domain/replies/observation.ts';
 import {
   field,
   fields,
@@ -24,8 +24,8 @@ import {
   textOrNull,
   timeOrNull,
   type ReplyFields,
-} from './decode';
-import { family } from './family';
+} from './decode.ts';
+import { family } from './family.ts';
 
 const prefix = 'io.nats.jetstream.advisory.v1.';
 

@@ -1,7 +1,7 @@
-import { defaultAccount, type AccountId } from '../domain/base/ids';
-import { isAtLeast } from '../domain/base/version';
-import { redactedUser } from '../domain/replies/servers';
-import { isSeed } from '../domain/session/access/user-keys';
+import { defaultAccount, type AccountId } from '#domain/base/ids.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import { redactedUser } from '#domain/replies/servers.ts';
+import { isSeed } from '#domain/session/access/user-keys.ts';
 
 const publicUserKey = /^U[A-Z2-7]{55}$/;
 /** A JWT or an NKey seed, which a client may have sent as its user name by mistake. */

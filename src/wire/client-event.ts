@@ -1,7 +1,7 @@
-import { consumerName, domainName, serverName, streamName, type ServerName } from '../domain/base/ids';
-import type { AccountEvent, EventClient, RefusedLogin } from '../domain/replies/client-event';
-import { advisory } from './advisory';
-import { consumerConfig } from './consumer';
+import { consumerName, domainName, serverName, streamName, type ServerName } from '#domain/base/ids.ts';
+import type { AccountEvent, EventClient, RefusedLogin } from '#domain/replies/client-event.ts';
+import { advisory } from './advisory.ts';
+import { consumerConfig } from './consumer.ts';
 import {
   counter,
   field,
@@ -14,12 +14,12 @@ import {
   size,
   timeOrNull,
   type ReplyFields,
-} from './decode';
-import { eventClient, shortText } from './event-client';
-import { family } from './family';
-import { parseJson } from './json';
-import { serverInfo } from './server';
-import { streamConfig } from './stream';
+} from './decode.ts';
+import { eventClient, shortText } from './event-client.ts';
+import { family } from './family.ts';
+import { parseJson } from './json.ts';
+import { serverInfo } from './server.ts';
+import { streamConfig } from './stream.ts';
 
 /** `$SYS.SERVER.<id>.CLIENT.AUTH.ERR`. The payload may contain a token or a JWT, so it must never be recorded. */
 export const refusedLoginEvent = family<RefusedLogin>('AUTH.ERR', (value) => {

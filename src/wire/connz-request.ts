@@ -1,6 +1,6 @@
-import type { AccountId } from '../domain/base/ids';
-import { invariant } from '../lib/invariant';
-import { body, filter, type ServerFilter } from './requests';
+import type { AccountId } from '#domain/base/ids.ts';
+import { invariant } from '#lib/invariant.ts';
+import { body, filter, type ServerFilter } from './requests.ts';
 
 export const maxConnzPage = 1024;
 

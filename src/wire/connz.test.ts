@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { connzReply } from './connz';
+import { connzReply } from './connz.ts';
 
 it('a connection without an account belongs to the default account', () => {
   const server = { name: 'n1', id: 'N1', ver: '2.15.3', time: '2026-01-01T00:00:00Z' };

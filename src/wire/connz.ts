@@ -1,6 +1,6 @@
-import { accountId, defaultAccount } from '../domain/base/ids';
-import type { ConnectionFacts, ConnzReply } from '../domain/replies/servers';
-import { isUserName } from './authorized-user';
+import { accountId, defaultAccount } from '#domain/base/ids.ts';
+import type { ConnectionFacts, ConnzReply } from '#domain/replies/servers.ts';
+import { isUserName } from './authorized-user.ts';
 import {
   counter,
   durationText,
@@ -13,8 +13,8 @@ import {
   textOrNull,
   time,
   timeOrNull,
-} from './decode';
-import { systemFamily } from './family';
+} from './decode.ts';
+import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.CONNZ`, one page. */
 export const connzReply = systemFamily<ConnzReply>('CONNZ', (data, server) => ({

@@ -1,6 +1,6 @@
-import { keepIdentity } from '../domain/base/equality';
-import { consumerName } from '../domain/base/ids';
-import type { ConsumerPosition, ReportedConsumer, ReportedConsumerConfig } from '../domain/replies/jsz';
+import { keepIdentity } from '#domain/base/equality.ts';
+import { consumerName } from '#domain/base/ids.ts';
+import type { ConsumerPosition, ReportedConsumer, ReportedConsumerConfig } from '#domain/replies/jsz.ts';
 import {
   counter,
   field,
@@ -16,8 +16,8 @@ import {
   text,
   textOrNull,
   timeOrNull,
-} from './decode';
-import { groupFacts } from './raft';
+} from './decode.ts';
+import { groupFacts } from './raft.ts';
 
 /** One row of `consumer_detail`. */
 export function consumerDetail(value: unknown): ReportedConsumer {

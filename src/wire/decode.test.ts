@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
+import { fc, test } from '#testing/property.ts';
 import {
   counter,
   decimal,
@@ -26,7 +26,7 @@ import {
   textOrNull,
   time,
   timeOrNull,
-} from './decode';
+} from './decode.ts';
 
 /** Returns the path and reason of the decoding error. */
 function mismatch(run: () => unknown): string {

@@ -1,8 +1,8 @@
-import { count, type Count, type Limit } from '../domain/base/count';
-import { deepEqual } from '../domain/base/equality';
-import { serverMs, type DurationMs, type ServerMs } from '../domain/base/time';
-import { maxDepth } from '../lib/max-depth';
-import { exactInteger, isMarked } from './json';
+import { count, type Count, type Limit } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { serverMs, type DurationMs, type ServerMs } from '#domain/base/time.ts';
+import { maxDepth } from '#lib/max-depth.ts';
+import { exactInteger, isMarked } from './json.ts';
 
 /**
  * The building block of all decoders. A decoder returns a value or throws a {@link Mismatch}, which is caught in

@@ -1,6 +1,6 @@
-import type { ServerName } from '../domain/base/ids';
-import type { Undecodable } from '../domain/replies/observation';
-import type { Result } from '../lib/result';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { Undecodable } from '#domain/replies/observation.ts';
+import type { Result } from '#lib/result.ts';
 
 /** The result of decoding a reply: a typed value, an error response, or an undecodable payload. */
 export type Decoded<T> = Result<T, ReplyProblem>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventClient } from './event-client';
+import { eventClient } from './event-client.ts';
 
 const client = { host: '10.0.0.7', acc: 'APP', user: 'app', name: 'deployer', lang: 'go', ver: '1.45.0' };
 const userOf = (fields: object, version: string | null, login: 'accepted' | 'refused') =>

@@ -1,8 +1,8 @@
-import { defaultAccount } from '../domain/base/ids';
-import { isAtLeast } from '../domain/base/version';
-import { isSeed } from '../domain/session/access/user-keys';
-import type { EventClient } from '../domain/replies/client-event';
-import { fields, optional, textOrNull, type Decoder, type ReplyFields } from './decode';
+import { defaultAccount } from '#domain/base/ids.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import { isSeed } from '#domain/session/access/user-keys.ts';
+import type { EventClient } from '#domain/replies/client-event.ts';
+import { fields, optional, textOrNull, type Decoder, type ReplyFields } from './decode.ts';
 
 /** A client chooses these texts, even one that is refused. */
 const maxLength = 128;

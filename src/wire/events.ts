@@ -1,6 +1,6 @@
-import type { ServerInfo } from '../domain/replies/server';
-import { family } from './family';
-import { serverInfo } from './server';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import { family } from './family.ts';
+import { serverInfo } from './server.ts';
 
 /**
  * `$SYS.SERVER.<id>.SHUTDOWN` and `.LAMEDUCK`: only the server info, sent when it starts to shut down. Not sent after a

@@ -1,6 +1,6 @@
-import { maxDepth } from '../lib/max-depth';
-import { Mismatch } from './decode';
-import { exactInteger } from './json';
+import { maxDepth } from '#lib/max-depth.ts';
+import { Mismatch } from './decode.ts';
+import { exactInteger } from './json.ts';
 
 /**
  * Part of a reply exactly as received: integers beyond 2^53 as `bigint`, and no truncation. For configurations, which

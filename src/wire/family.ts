@@ -1,7 +1,7 @@
-import { serverName, type ServerName } from '../domain/base/ids';
-import type { PerAccountReply } from '../domain/replies/accounts';
-import type { ServerInfo } from '../domain/replies/server';
-import { err, ok } from '../lib/result';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import type { PerAccountReply } from '#domain/replies/accounts.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import { err, ok } from '#lib/result.ts';
 import {
   field,
   fields,
@@ -12,10 +12,10 @@ import {
   text,
   type Decoder,
   type ReplyFields,
-} from './decode';
-import type { Decoded, Family, Refusal } from './decoded';
-import { parseJson } from './json';
-import { serverInfo } from './server';
+} from './decode.ts';
+import type { Decoded, Family, Refusal } from './decoded.ts';
+import { parseJson } from './json.ts';
+import { serverInfo } from './server.ts';
 
 /** Messages without an envelope, such as events. */
 export function family<T>(name: string, decoder: Decoder<T>): Family<T> {

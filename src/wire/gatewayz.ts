@@ -1,7 +1,18 @@
-import { clusterName, serverId } from '../domain/base/ids';
-import type { GatewayFacts, GatewayzReply } from '../domain/replies/servers';
-import { counter, durationText, entries, fields, flag, list, name, nameOrNull, optional, textOrNull } from './decode';
-import { systemFamily } from './family';
+import { clusterName, serverId } from '#domain/base/ids.ts';
+import type { GatewayFacts, GatewayzReply } from '#domain/replies/servers.ts';
+import {
+  counter,
+  durationText,
+  entries,
+  fields,
+  flag,
+  list,
+  name,
+  nameOrNull,
+  optional,
+  textOrNull,
+} from './decode.ts';
+import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.GATEWAYZ`. */
 export const gatewayzReply = systemFamily<GatewayzReply>('GATEWAYZ', (data, server) => ({

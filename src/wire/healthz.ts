@@ -1,7 +1,7 @@
-import { accountId, consumerName, streamName } from '../domain/base/ids';
-import type { HealthError, HealthzReply } from '../domain/replies/servers';
-import { field, fields, nameOrNull, oneOf, optional, rows, text, textOrNull } from './decode';
-import { systemFamily } from './family';
+import { accountId, consumerName, streamName } from '#domain/base/ids.ts';
+import type { HealthError, HealthzReply } from '#domain/replies/servers.ts';
+import { field, fields, nameOrNull, oneOf, optional, rows, text, textOrNull } from './decode.ts';
+import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.HEALTHZ`. An unhealthy server also responds with data, so that is not a refusal. */
 export const healthzReply = systemFamily<HealthzReply>('HEALTHZ', (data, server) => {

@@ -1,23 +1,23 @@
 import { describe, expect } from 'vitest';
-import { fc, test, tries } from '../testing/property';
-import { accountzReply } from './accountz';
-import { advisoryEvent } from './advisory';
-import { connzReply } from './connz';
-import type { Decoded, Family } from './decoded';
-import { departureEvent } from './events';
-import { bytes, recordings } from './fixtures/fixtures';
-import { gatewayzReply } from './gatewayz';
-import { healthzReply } from './healthz';
-import { idzReply } from './idz';
-import { accountJszReply, jszReply } from './jsz';
-import { leafzReply } from './leafz';
-import { successReply } from './ops/change';
-import { raftzReply } from './raftz';
-import { routezReply } from './routez';
-import { statszReply } from './statsz';
-import { apiInfoReply, streamNamesPage } from './stream-names';
-import { userInfoReply } from './user-info';
-import { varzReply } from './varz';
+import { fc, test, tries } from '#testing/property.ts';
+import { accountzReply } from './accountz.ts';
+import { advisoryEvent } from './advisory.ts';
+import { connzReply } from './connz.ts';
+import type { Decoded, Family } from './decoded.ts';
+import { departureEvent } from './events.ts';
+import { bytes, recordings } from './fixtures/fixtures.ts';
+import { gatewayzReply } from './gatewayz.ts';
+import { healthzReply } from './healthz.ts';
+import { idzReply } from './idz.ts';
+import { accountJszReply, jszReply } from './jsz.ts';
+import { leafzReply } from './leafz.ts';
+import { successReply } from './ops/change.ts';
+import { raftzReply } from './raftz.ts';
+import { routezReply } from './routez.ts';
+import { statszReply } from './statsz.ts';
+import { apiInfoReply, streamNamesPage } from './stream-names.ts';
+import { userInfoReply } from './user-info.ts';
+import { varzReply } from './varz.ts';
 
 /** Every reply type, with the name of its recorded replies. */
 const families: readonly (readonly [Family<unknown>, string | null])[] = [

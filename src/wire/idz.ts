@@ -1,7 +1,7 @@
-import { serverId, serverName } from '../domain/base/ids';
-import type { IdzReply } from '../domain/replies/servers';
-import { field, named } from './decode';
-import { refusable } from './family';
+import { serverId, serverName } from '#domain/base/ids.ts';
+import type { IdzReply } from '#domain/replies/servers.ts';
+import { field, named } from './decode.ts';
+import { refusable } from './family.ts';
 
 /** `$SYS.REQ.SERVER.PING.IDZ`, 2.10+: no envelope. */
 export const idzReply = refusable<IdzReply>('IDZ', (reply) => ({

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
-import { bytes } from './fixtures/fixtures';
-import { raw } from './decode';
-import { parseJson } from './json';
-import { writeJson } from './write-json';
+import { fc, test } from '#testing/property.ts';
+import { bytes } from './fixtures/fixtures.ts';
+import { raw } from './decode.ts';
+import { parseJson } from './json.ts';
+import { writeJson } from './write-json.ts';
 
 const parsed = (text: string) => parseJson(bytes(text));
 const value = (text: string) => {

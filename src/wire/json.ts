@@ -1,6 +1,6 @@
-import { randomId } from '../lib/random-id';
-import type { Result } from '../lib/result';
-import { err, ok } from '../lib/result';
+import { randomId } from '#lib/random-id.ts';
+import type { Result } from '#lib/result.ts';
+import { err, ok } from '#lib/result.ts';
 
 /** Maximum message size to parse: over eleven times the largest reply from a cluster with 10,000 streams. */
 const maxBytes = 64 * 1024 * 1024;

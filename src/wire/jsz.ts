@@ -1,6 +1,6 @@
-import { accountId } from '../domain/base/ids';
-import type { AccountDetail, JszReply, JszTotals, ServerLimits } from '../domain/replies/jsz';
-import type { ServerInfo } from '../domain/replies/server';
+import { accountId } from '#domain/base/ids.ts';
+import type { AccountDetail, JszReply, JszTotals, ServerLimits } from '#domain/replies/jsz.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
 import {
   counter,
   field,
@@ -15,10 +15,10 @@ import {
   size,
   text,
   type ReplyFields,
-} from './decode';
-import { systemFamily, tenantFamily } from './family';
-import { metaFacts } from './raft';
-import { streamDetail } from './stream';
+} from './decode.ts';
+import { systemFamily, tenantFamily } from './family.ts';
+import { metaFacts } from './raft.ts';
+import { streamDetail } from './stream.ts';
 
 /** `$SYS.REQ.SERVER.*.JSZ`, with and without details. */
 export const jszReply = systemFamily<JszReply>('JSZ', (data, server) => ({

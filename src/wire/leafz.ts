@@ -1,5 +1,5 @@
-import { accountId, serverName } from '../domain/base/ids';
-import type { LeafFacts, LeafzReply } from '../domain/replies/servers';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import type { LeafFacts, LeafzReply } from '#domain/replies/servers.ts';
 import {
   counter,
   durationText,
@@ -12,8 +12,8 @@ import {
   rows,
   size,
   textOrNull,
-} from './decode';
-import { systemFamily } from './family';
+} from './decode.ts';
+import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.LEAFZ`. Up to 2.9, `leafs` is `null` if there are none. */
 export const leafzReply = systemFamily<LeafzReply>('LEAFZ', (data, server) => ({

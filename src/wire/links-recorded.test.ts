@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Family } from './decoded';
-import { bytes, linkRecordings } from './fixtures/fixtures';
-import { gatewayzReply } from './gatewayz';
-import { leafzReply } from './leafz';
-import { routezReply } from './routez';
+import type { Family } from './decoded.ts';
+import { bytes, linkRecordings } from './fixtures/fixtures.ts';
+import { gatewayzReply } from './gatewayz.ts';
+import { leafzReply } from './leafz.ts';
+import { routezReply } from './routez.ts';
 
 /** Decodes all replies from their bytes, and throws if any fails. */
 function all<T>(family: Family<T>, replies: readonly unknown[]): readonly T[] {

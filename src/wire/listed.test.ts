@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listedStreams } from './listed';
+import { listedStreams } from './listed.ts';
 
 const state = { messages: 0, bytes: 0, first_seq: 0, last_seq: 0 };
 const row = (name: string, cluster: object) => ({ config: { name, num_replicas: 1 }, state, cluster });

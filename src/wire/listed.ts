@@ -1,8 +1,8 @@
-import { consumerName, streamName } from '../domain/base/ids';
-import type { ReportedConsumer, ReportedStream } from '../domain/replies/jsz';
-import type { ListedItem, ListedItems } from '../domain/replies/listed';
-import type { GroupFacts } from '../domain/replies/raft';
-import { consumerDetail } from './consumer';
+import { consumerName, streamName } from '#domain/base/ids.ts';
+import type { ReportedConsumer, ReportedStream } from '#domain/replies/jsz.ts';
+import type { ListedItem, ListedItems } from '#domain/replies/listed.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import { consumerDetail } from './consumer.ts';
 import {
   entries,
   field,
@@ -15,12 +15,12 @@ import {
   timeOrNull,
   type Decoder,
   type ReplyFields,
-} from './decode';
-import type { Decoded } from './decoded';
-import { apiFamily, family } from './family';
-import { groupFacts } from './raft';
-import { serverInfo } from './server';
-import { streamDetail } from './stream';
+} from './decode.ts';
+import type { Decoded } from './decoded.ts';
+import { apiFamily, family } from './family.ts';
+import { groupFacts } from './raft.ts';
+import { serverInfo } from './server.ts';
+import { streamDetail } from './stream.ts';
 
 /** `$JS.API.STREAM.LIST`, for the model. */
 export const listedStreams = apiFamily('STREAM.LIST', (reply) =>

@@ -1,8 +1,8 @@
-import type { Count } from '../domain/base/count';
-import { sameItems } from '../domain/base/equality';
-import { clusterName, peerId, serverName, type PeerId, type ServerName } from '../domain/base/ids';
-import type { DurationMs } from '../domain/base/time';
-import type { DesiredFacts, GroupFacts, MetaFacts, MetaSnapshot, PeerFacts } from '../domain/replies/raft';
+import type { Count } from '#domain/base/count.ts';
+import { sameItems } from '#domain/base/equality.ts';
+import { clusterName, peerId, serverName, type PeerId, type ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { DesiredFacts, GroupFacts, MetaFacts, MetaSnapshot, PeerFacts } from '#domain/replies/raft.ts';
 import {
   counter,
   field,
@@ -22,7 +22,7 @@ import {
   timeOrNull,
   type Decoder,
   type ReplyFields,
-} from './decode';
+} from './decode.ts';
 
 /**
  * A peer's name, or `null` for the placeholder that servers send when they do not know it.

@@ -1,5 +1,5 @@
-import { accountId, peerId } from '../domain/base/ids';
-import type { RaftNode, RaftPeer, RaftzReply } from '../domain/replies/raftz';
+import { accountId, peerId } from '#domain/base/ids.ts';
+import type { RaftNode, RaftPeer, RaftzReply } from '#domain/replies/raftz.ts';
 import {
   counter,
   durationText,
@@ -15,9 +15,9 @@ import {
   size,
   text,
   timeOrNull,
-} from './decode';
-import { systemFamily } from './family';
-import { peerNameOrNull } from './raft';
+} from './decode.ts';
+import { systemFamily } from './family.ts';
+import { peerNameOrNull } from './raft.ts';
 
 /** `$SYS.REQ.SERVER.*.RAFTZ`, 2.10.26+: groups by account. An unknown account yields an empty response. */
 export const raftzReply = systemFamily<RaftzReply>('RAFTZ', (data, server) => ({

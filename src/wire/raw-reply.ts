@@ -1,6 +1,6 @@
-import type { Family } from './decoded';
-import { systemFamily } from './family';
-import { writeJson } from './write-json';
+import type { Family } from './decoded.ts';
+import { systemFamily } from './family.ts';
+import { writeJson } from './write-json.ts';
 
 /**
  * The user and password in a URL. Servers leave them out of their own fields, but not out of tags and metadata. A password

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, serverName } from '../domain/base/ids';
-import { connzBody } from './connz-request';
-import { accountJszBody, jszBody, raftzBody, streamNamesBody, type JszRequestOptions } from './requests';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import { connzBody } from './connz-request.ts';
+import { accountJszBody, jszBody, raftzBody, streamNamesBody, type JszRequestOptions } from './requests.ts';
 
 describe('a request body', () => {
   it('is empty without options, which every version accepts', () => {

@@ -1,6 +1,6 @@
-import type { AccountId, ServerName } from '../domain/base/ids';
-import { invariant } from '../lib/invariant';
-import { fields } from './decode';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import { invariant } from '#lib/invariant.ts';
+import { fields } from './decode.ts';
 
 /**
  * Bodies of read requests. Since 2.12, servers reject unknown fields, while older ones ignore them, so each option

@@ -1,7 +1,7 @@
-import { accountId, serverId, serverName } from '../domain/base/ids';
-import type { RouteFacts, RoutezReply } from '../domain/replies/servers';
-import { counter, durationText, field, fields, named, nameOrNull, optional, rows, textOrNull } from './decode';
-import { systemFamily } from './family';
+import { accountId, serverId, serverName } from '#domain/base/ids.ts';
+import type { RouteFacts, RoutezReply } from '#domain/replies/servers.ts';
+import { counter, durationText, field, fields, named, nameOrNull, optional, rows, textOrNull } from './decode.ts';
+import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.ROUTEZ`. */
 export const routezReply = systemFamily<RoutezReply>('ROUTEZ', (data, server) => ({

@@ -1,6 +1,6 @@
-import { clusterName, domainName, serverId, serverName } from '../domain/base/ids';
-import type { ServerInfo } from '../domain/replies/server';
-import { field, fields, flag, named, nameOrNull, optional, rows, size, text, time } from './decode';
+import { clusterName, domainName, serverId, serverName } from '#domain/base/ids.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import { field, fields, flag, named, nameOrNull, optional, rows, size, text, time } from './decode.ts';
 
 /** The `server` part of every `$SYS.REQ` reply, and the whole of a SHUTDOWN or LAMEDUCK event. */
 export function serverInfo(value: unknown): ServerInfo {

@@ -1,8 +1,8 @@
-import { accountId, type AccountId } from '../domain/base/ids';
-import { userClaims, type UserClaims } from '../domain/session/access/user-keys';
-import { field, fields, nameOrNull, optional, rows, size, textOrNull } from './decode';
-import { systemFamily } from './family';
-import { body } from './requests';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import { userClaims, type UserClaims } from '#domain/session/access/user-keys.ts';
+import { field, fields, nameOrNull, optional, rows, size, textOrNull } from './decode.ts';
+import { systemFamily } from './family.ts';
+import { body } from './requests.ts';
 
 export interface ConnectedUser {
   readonly cid: number;

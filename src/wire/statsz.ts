@@ -1,8 +1,19 @@
-import type { ServerLoad, StatszReply } from '../domain/replies/statsz';
-import { counter, decimal, field, fields, limit, optional, size, time, type Decoder, type ReplyFields } from './decode';
-import { refusable } from './family';
-import { metaFacts } from './raft';
-import { serverInfo } from './server';
+import type { ServerLoad, StatszReply } from '#domain/replies/statsz.ts';
+import {
+  counter,
+  decimal,
+  field,
+  fields,
+  limit,
+  optional,
+  size,
+  time,
+  type Decoder,
+  type ReplyFields,
+} from './decode.ts';
+import { refusable } from './family.ts';
+import { metaFacts } from './raft.ts';
+import { serverInfo } from './server.ts';
 
 /** Reply to `$SYS.REQ.SERVER.*.STATSZ`, and the broadcast `$SYS.SERVER.<id>.STATSZ`: the same shape, without `data`. */
 export const statszReply = refusable<StatszReply>('STATSZ', (reply) => {

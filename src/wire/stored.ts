@@ -1,5 +1,5 @@
-import type { StoredData } from '../domain/config/stream/stored-data';
-import { counter, field, fields, optional, size, timeOrNull, type ReplyFields } from './decode';
+import type { StoredData } from '#domain/config/stream/stored-data.ts';
+import { counter, field, fields, optional, size, timeOrNull, type ReplyFields } from './decode.ts';
 
 /** The message counts and timestamps in a `STREAM.INFO` reply. */
 export function storedOf(reply: ReplyFields): StoredData {

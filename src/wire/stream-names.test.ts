@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { apiInfoReply, streamNamesPage } from './stream-names';
+import { apiInfoReply, streamNamesPage } from './stream-names.ts';
 
 const head = { type: 'io.nats.jetstream.api.v1.account_info_response' };
 

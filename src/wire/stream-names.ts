@@ -1,7 +1,7 @@
-import { domainName, streamName, type DomainName } from '../domain/base/ids';
-import type { StreamNamesPage } from '../domain/replies/js-api';
-import { field, named, nameOrNull, optional, rows, size } from './decode';
-import { apiFamily } from './family';
+import { domainName, streamName, type DomainName } from '#domain/base/ids.ts';
+import type { StreamNamesPage } from '#domain/replies/js-api.ts';
+import { field, named, nameOrNull, optional, rows, size } from './decode.ts';
+import { apiFamily } from './family.ts';
 
 /**
  * `$JS.API.STREAM.NAMES`, one page of 1,024. `streams` is `null` if the account has none.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { consumerDetail } from './consumer';
-import { Mismatch } from './decode';
-import { streamConfig, streamDetail, streamState } from './stream';
+import { consumerDetail } from './consumer.ts';
+import { Mismatch } from './decode.ts';
+import { streamConfig, streamDetail, streamState } from './stream.ts';
 
 const state = {
   messages: 7,

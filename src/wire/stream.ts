@@ -1,6 +1,6 @@
-import { streamName } from '../domain/base/ids';
-import type { ReportedStream, ReportedStreamConfig, SourceFacts, StreamState } from '../domain/replies/jsz';
-import { consumerDetail } from './consumer';
+import { streamName } from '#domain/base/ids.ts';
+import type { ReportedStream, ReportedStreamConfig, SourceFacts, StreamState } from '#domain/replies/jsz.ts';
+import { consumerDetail } from './consumer.ts';
 import {
   counter,
   field,
@@ -21,8 +21,8 @@ import {
   timeOrNull,
   type Decoder,
   type ReplyFields,
-} from './decode';
-import { contact, groupFacts } from './raft';
+} from './decode.ts';
+import { contact, groupFacts } from './raft.ts';
 
 /** One row of `stream_detail`. */
 export function streamDetail(value: unknown): ReportedStream {

@@ -1,14 +1,14 @@
-import { accountId } from '../domain/base/ids';
+import { accountId } from '#domain/base/ids.ts';
 import {
   redactedUser,
   type SubjectPermissions,
   type UserInfoReply,
   type UserPermissions,
-} from '../domain/replies/servers';
-import { isUserName } from './authorized-user';
-import { field, fields, list, named, nanoseconds, optional, rows, text, textOrNull, type Decoder } from './decode';
-import { refusable } from './family';
-import { serverInfo } from './server';
+} from '#domain/replies/servers.ts';
+import { isUserName } from './authorized-user.ts';
+import { field, fields, list, named, nanoseconds, optional, rows, text, textOrNull, type Decoder } from './decode.ts';
+import { refusable } from './family.ts';
+import { serverInfo } from './server.ts';
 
 /**
  * `$SYS.REQ.USER.INFO`, 2.10+. Up to 2.9 it gets no response.

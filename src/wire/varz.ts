@@ -1,6 +1,6 @@
-import { accountId } from '../domain/base/ids';
-import { serverMs } from '../domain/base/time';
-import type { VarzReply } from '../domain/replies/servers';
+import { accountId } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { VarzReply } from '#domain/replies/servers.ts';
 import {
   counter,
   entries,
@@ -19,9 +19,9 @@ import {
   timeOrNull,
   type Decoder,
   type ReplyFields,
-} from './decode';
-import { systemFamily } from './family';
-import { metaFacts } from './raft';
+} from './decode.ts';
+import { systemFamily } from './family.ts';
+import { metaFacts } from './raft.ts';
 
 /** `$SYS.REQ.SERVER.*.VARZ`. */
 export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {

@@ -1,4 +1,4 @@
-import { mark } from './json';
+import { mark } from './json.ts';
 
 const markedInteger = new RegExp(`"${mark}(-?\\d+)"`, 'g');
 

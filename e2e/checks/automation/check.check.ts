@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
-import { runConclave } from '../../../scripts/service/process.ts';
-import { askApp, createStream } from '../../../src/testing/account-api';
-import { afterServices, clientUrl, stopServices } from '../../support/service';
-import { startWorld, type Cluster } from '../../support/world';
-import { serveForScripts } from './scripted-service';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { runConclave } from '#scripts/service/process.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { afterServices, clientUrl, stopServices } from '#e2e/support/service.ts';
+import { startWorld, type Cluster } from '#e2e/support/world.ts';
+import { serveForScripts } from './scripted-service.ts';
 
 interface Fault {
   readonly cause: (cluster: Cluster) => Promise<unknown>;

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { runConclave } from '../../../scripts/service/process.ts';
-import { createStream } from '../../../src/testing/account-api';
-import { churnStreams } from '../../support/churn';
-import { afterServices, stopServices } from '../../support/service';
-import { startWorld } from '../../support/world';
-import { serveForScripts } from './scripted-service';
+import { connectAs } from '#scripts/demo/client.ts';
+import { runConclave } from '#scripts/service/process.ts';
+import { createStream } from '#testing/account-api.ts';
+import { churnStreams } from '#e2e/support/churn.ts';
+import { afterServices, stopServices } from '#e2e/support/service.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { serveForScripts } from './scripted-service.ts';
 
 const minutes = Number(process.env['CONCLAVE_CHURN_MINUTES'] ?? 10);
 

@@ -1,7 +1,7 @@
 import { test } from '@playwright/test';
-import { runConclave } from '../../../scripts/service/process.ts';
-import { clientUrl, startService, type TestServiceOptions } from '../../support/service';
-import type { Cluster } from '../../support/world';
+import { runConclave } from '#scripts/service/process.ts';
+import { clientUrl, startService, type TestServiceOptions } from '#e2e/support/service.ts';
+import type { Cluster } from '#e2e/support/world.ts';
 
 /** A service with an operator's token, and a function that runs a command against it. */
 export async function serveForScripts(cluster: Cluster, { args = [], ...options }: Partial<TestServiceOptions> = {}) {

@@ -1,11 +1,11 @@
 import { expect, test } from '@playwright/test';
-import { Relay } from '../../../scripts/cluster/relay.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { createStream } from '../../../src/testing/account-api';
-import { startCountedTraffic } from '../../support/numbered-traffic';
-import { afterServices, stopServices } from '../../support/service';
-import { startWorld } from '../../support/world';
-import { serveForScripts } from './scripted-service';
+import { Relay } from '#scripts/cluster/relay.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { createStream } from '#testing/account-api.ts';
+import { startCountedTraffic } from '#e2e/support/numbered-traffic.ts';
+import { afterServices, stopServices } from '#e2e/support/service.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { serveForScripts } from './scripted-service.ts';
 
 test.afterEach(() => stopServices());
 

@@ -2,20 +2,20 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { fillDemo } from '../../../scripts/fixture/fill.ts';
-import { startTraffic } from '../../../scripts/fixture/traffic.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { serveCluster } from '../../../scripts/service/for-cluster.ts';
-import { demoBuild, ensureBuild, serviceBuild } from '../../../scripts/setup/build.ts';
-import { askApp, createStream } from '../../../src/testing/account-api';
-import { approximate } from '../../../src/domain/base/count';
-import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import { addressAfter, test, verdictOf } from '../../support/demo';
-import { watchDemo } from './watch-demo';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { fillDemo } from '#scripts/fixture/fill.ts';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { serveCluster } from '#scripts/service/for-cluster.ts';
+import { demoBuild, ensureBuild, serviceBuild } from '#scripts/setup/build.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { approximate } from '#domain/base/count.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { addressAfter, test, verdictOf } from '#e2e/support/demo.ts';
+import { watchDemo } from './watch-demo.ts';
 
 /** The demo of version 0.3 had the streams and traffic that the tests still use. A user has added the stream MINE. */
 async function leaveEarlierData(folder: string, subject: string) {

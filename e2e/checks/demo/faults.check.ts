@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
-import type { Incident } from '../../../src/domain/cluster/diagnosis/incident';
-import { goTo } from '../../support/console';
-import { openDemo, openPanel, test, verdictOf } from '../../support/demo';
-import { isProblem, watchDemo } from './watch-demo';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { openDemo, openPanel, test, verdictOf } from '#e2e/support/demo.ts';
+import { isProblem, watchDemo } from './watch-demo.ts';
 
 /** `within` is what the panel promises for the incident and for its end, in seconds. */
 const faults = [

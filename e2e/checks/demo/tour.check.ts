@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { goTo } from '../../support/console';
-import { openDemo, openPanel, test, verdictOf } from '../../support/demo';
-import { replacement } from '../../support/maintenance';
+import { goTo } from '#e2e/support/console.ts';
+import { openDemo, openPanel, test, verdictOf } from '#e2e/support/demo.ts';
+import { replacement } from '#e2e/support/maintenance.ts';
 
 const patient = { timeout: 180_000 };
 

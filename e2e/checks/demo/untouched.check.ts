@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, type Browser } from '@playwright/test';
-import { approximate } from '../../../src/domain/base/count';
-import { openDemo, test, verdictOf } from '../../support/demo';
-import { watchDemo } from './watch-demo';
+import { approximate } from '#domain/base/count.ts';
+import { openDemo, test, verdictOf } from '#e2e/support/demo.ts';
+import { watchDemo } from './watch-demo.ts';
 
 /** The slowest rules about consumers need 12 minutes, and the shop's streams keep their messages for 15. */
 const minutes = Number(process.env['CONCLAVE_DEMO_MINUTES'] ?? 3);

@@ -1,10 +1,10 @@
-import '../../../src/testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect } from '@playwright/test';
-import type { Login } from '../../../scripts/cluster/accounts.ts';
-import type { Incident } from '../../../src/domain/cluster/diagnosis/incident';
-import { readConfig } from '../../../src/domain/session/installation/config';
-import { startTestPage } from '../../../src/testing/engine/test-page';
-import { addressAfter } from '../../support/demo';
+import type { Login } from '#scripts/cluster/accounts.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { readConfig } from '#domain/session/installation/config.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
+import { addressAfter } from '#e2e/support/demo.ts';
 
 /** Connects an engine to a running demo with the credentials and the thresholds that the demo gives its page. */
 export async function watchDemo(output: string) {

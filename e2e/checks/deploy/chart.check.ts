@@ -2,11 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import { readCommandLine } from '../../../src/service/command-line';
-import { outputOf, portForProgram, startProgram } from '../../support/programs';
-import { stopServices } from '../../support/service';
-import { asArguments, chart, renderPod } from './chart';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { readCommandLine } from '#service/command-line.ts';
+import { outputOf, portForProgram, startProgram } from '#e2e/support/programs.ts';
+import { stopServices } from '#e2e/support/service.ts';
+import { asArguments, chart, renderPod } from './chart.ts';
 
 const least = { nats: { release: 'bus' } };
 const everything = {

@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml';
-import { outputOf } from '../../support/programs';
+import { outputOf } from '#e2e/support/programs.ts';
 
 export const chart = 'deploy/helm/conclave';
 

@@ -5,9 +5,9 @@ import { chmodSync, chownSync, mkdirSync, mkdtempSync, readFileSync, writeFileSy
 import { createServer } from 'node:net';
 import { basename } from 'node:path';
 import { pipeline } from 'node:stream';
-import { outputOf, startProgram } from '../../support/programs';
-import { afterServices } from '../../support/service';
-import type { BuiltImage } from './image';
+import { outputOf, startProgram } from '#e2e/support/programs.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import type { BuiltImage } from './image.ts';
 
 export interface ContainerOrder {
   readonly args?: readonly string[];

@@ -2,15 +2,15 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, test, type Page } from '@playwright/test';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { outputOf } from '../../support/programs';
-import { stopServices } from '../../support/service';
-import { password } from '../../support/team';
-import { look } from '../questions/look';
-import { renderPod } from './chart';
-import { startHosts, type ContainerOrder } from './containers';
-import { buildImage, type BuiltImage } from './image';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { outputOf } from '#e2e/support/programs.ts';
+import { stopServices } from '#e2e/support/service.ts';
+import { password } from '#e2e/support/team.ts';
+import { look } from '#e2e/checks/questions/look.ts';
+import { renderPod } from './chart.ts';
+import { startHosts, type ContainerOrder } from './containers.ts';
+import { buildImage, type BuiltImage } from './image.ts';
 
 type Hosts = Awaited<ReturnType<typeof startHosts>>;
 interface ComposeService {

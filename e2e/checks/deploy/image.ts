@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { onPath } from '../../../scripts/setup/programs.ts';
-import { systemCas } from '../../../src/service/nats/system-cas';
-import { outputOf } from '../../support/programs';
+import { onPath } from '#scripts/setup/programs.ts';
+import { systemCas } from '#service/nats/system-cas.ts';
+import { outputOf } from '#e2e/support/programs.ts';
 
 export interface BuiltImage {
   readonly rootfs: string;

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { rescueAfter } from '../../../src/domain/actions/rules/meta-rescue';
-import { auditedAccounts } from '../../../src/testing/account-worlds';
-import { expectCleanInBothThemes } from '../../support/axe';
-import { goTo, saveExpected } from '../../support/console';
-import { afterServices, clientUrl, startService } from '../../support/service';
-import { expect, test } from '../../support/test';
-import { startWorld } from '../../support/world';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { rescueAfter } from '#domain/actions/rules/meta-rescue.ts';
+import { auditedAccounts } from '#testing/account-worlds.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo, saveExpected } from '#e2e/support/console.ts';
+import { afterServices, clientUrl, startService } from '#e2e/support/service.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld } from '#e2e/support/world.ts';
 
 const patient = { timeout: 120_000 };
 const names = ['n1', 'n2', 'n3'];

@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { makeTemporaryFolder } from '../../../scripts/cluster/folder.ts';
-import { expect } from '../../support/test';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { expect } from '#e2e/support/test.ts';
 
 const size = 4 * 2 ** 20;
 

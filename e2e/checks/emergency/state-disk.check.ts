@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { choosePort } from '../../../scripts/cluster/ports.ts';
-import { startReceiver } from '../../../src/testing/webhook-receiver';
-import { chooseTriage } from '../../support/action-menu';
-import { expectCleanInBothThemes } from '../../support/axe';
-import { goTo } from '../../support/console';
-import { signInAs } from '../../support/people';
-import { afterServices, clientUrl, startService } from '../../support/service';
-import { ask, signIn, type RequestHeaders } from '../../support/service-client';
-import { expect, test } from '../../support/test';
-import { startWorld } from '../../support/world';
-import { smallDisk } from './small-disk';
+import { choosePort } from '#scripts/cluster/ports.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { chooseTriage } from '#e2e/support/action-menu.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { signInAs } from '#e2e/support/people.ts';
+import { afterServices, clientUrl, startService } from '#e2e/support/service.ts';
+import { ask, signIn, type RequestHeaders } from '#e2e/support/service-client.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { smallDisk } from './small-disk.ts';
 
 const patient = { timeout: 60_000 };
 const title = 'The Conclave service cannot write its state folder';

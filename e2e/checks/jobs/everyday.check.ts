@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { askApp, askAs } from '../../../src/testing/account-api';
-import { demoAddress, openHealthy, serverRow, streamRow, waitForHealthy } from '../../support/console';
-import { proceedTo, verdict } from '../../support/maintenance';
-import { expect, test } from '../../support/test';
-import { startWorld, type World } from '../../support/world';
-import { navLink, patient, startTally } from './tally';
+import { askApp, askAs } from '#testing/account-api.ts';
+import { demoAddress, openHealthy, serverRow, streamRow, waitForHealthy } from '#e2e/support/console.ts';
+import { proceedTo, verdict } from '#e2e/support/maintenance.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { navLink, patient, startTally } from './tally.ts';
 
 let world: World;
 test.beforeAll(async () => {

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { createStream } from '../../../src/testing/account-api';
-import { holderOf, sampleServers } from '../../../src/testing/monitoring';
-import { actionsButton } from '../../support/action-menu';
-import { openHealthy } from '../../support/console';
-import { catchUpSlowly, publishAll, storedOn } from '../../support/held-back';
-import { expect, test } from '../../support/test';
-import { startWorld, type World } from '../../support/world';
-import { navLink, patient, startTally } from './tally';
+import { createStream } from '#testing/account-api.ts';
+import { holderOf, sampleServers } from '#testing/monitoring.ts';
+import { actionsButton } from '#e2e/support/action-menu.ts';
+import { openHealthy } from '#e2e/support/console.ts';
+import { catchUpSlowly, publishAll, storedOn } from '#e2e/support/held-back.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { navLink, patient, startTally } from './tally.ts';
 
 let world: World;
 test.beforeEach(async () => {

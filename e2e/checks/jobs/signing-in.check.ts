@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { openHealthy } from '../../support/console';
-import { expect, test } from '../../support/test';
-import { startWorld, type World } from '../../support/world';
-import { startTally } from './tally';
+import { openHealthy } from '#e2e/support/console.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { startTally } from './tally.ts';
 
 let world: World;
 test.afterEach(() => world.dispose());

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { report } from '../../../src/testing/bench-results';
-import { expect } from '../../support/test';
+import { report } from '#testing/bench-results.ts';
+import { expect } from '#e2e/support/test.ts';
 
 export const patient = { timeout: 120_000 };
 

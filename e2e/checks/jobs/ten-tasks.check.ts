@@ -1,17 +1,17 @@
 /** Ten everyday tasks, each from the overview. Here every click, every key and every typed value is a step. */
 import type { Locator, Page } from '@playwright/test';
 import { AckPolicy, type NatsConnection } from 'nats.ws';
-import { startApplications } from '../../../scripts/demo/applications.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { pricing } from '../../../scripts/demo/shop/prices.ts';
-import { askForStock, stockService } from '../../../scripts/demo/shop/stock.ts';
-import { createStream } from '../../../src/testing/account-api';
-import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import { goTo, openDemo, serverRow } from '../../support/console';
-import { addConnection } from '../../support/login';
-import { expect, test } from '../../support/test';
-import { startWorld, type World } from '../../support/world';
-import { navLink, patient } from './tally';
+import { startApplications } from '#scripts/demo/applications.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { pricing } from '#scripts/demo/shop/prices.ts';
+import { askForStock, stockService } from '#scripts/demo/shop/stock.ts';
+import { createStream } from '#testing/account-api.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { goTo, openDemo, serverRow } from '#e2e/support/console.ts';
+import { addConnection } from '#e2e/support/login.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startWorld, type World } from '#e2e/support/world.ts';
+import { navLink, patient } from './tally.ts';
 
 let world: World;
 let client: NatsConnection;

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
-import { askApp } from '../../../src/testing/account-api';
-import { sampleServers } from '../../../src/testing/monitoring';
-import { streamRow } from '../../support/console';
-import { journey, patient } from './journey';
-import type { Keys } from './keys';
+import { askApp } from '#testing/account-api.ts';
+import { sampleServers } from '#testing/monitoring.ts';
+import { streamRow } from '#e2e/support/console.ts';
+import { journey, patient } from './journey.ts';
+import type { Keys } from './keys.ts';
 import {
   button,
   chooseFromMenu,
@@ -15,7 +15,7 @@ import {
   link,
   openStream,
   streamInfo,
-} from './steps';
+} from './steps.ts';
 
 const form = (page: Page) => page.getByTestId('wizard-step');
 

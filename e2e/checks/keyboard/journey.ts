@@ -1,6 +1,6 @@
 import { test as base, expect, type Page } from '@playwright/test';
-import { heal, startWorld, type World } from '../../support/world';
-import { Keys } from './keys';
+import { heal, startWorld, type World } from '#e2e/support/world.ts';
+import { Keys } from './keys.ts';
 
 /** The most keys of one journey, apart from typed text. */
 const maxKeysPerJourney = 60;

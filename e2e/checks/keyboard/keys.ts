@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { focusFault, keyTowards } from './focus';
+import { focusFault, keyTowards } from './focus.ts';
 
 /** The most keys that it may take to get from one control to the next that is needed. */
 const maxKeysToReach = 20;

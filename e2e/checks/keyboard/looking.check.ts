@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
-import { holderOf } from '../../../src/testing/monitoring';
-import { streamRow, waitForOverview } from '../../support/console';
-import { journey, test } from './journey';
-import { button, dialog, field, link, openStream, openTab } from './steps';
+import { holderOf } from '#testing/monitoring.ts';
+import { streamRow, waitForOverview } from '#e2e/support/console.ts';
+import { journey, test } from './journey.ts';
+import { button, dialog, field, link, openStream, openTab } from './steps.ts';
 
 test('sign in, with a wrong password at first', async ({ page, keys, world }) => {
   const { user, password } = world.cluster.logins.admin;

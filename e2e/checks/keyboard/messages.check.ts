@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { askApp } from '../../../src/testing/account-api';
-import type { World } from '../../support/world';
-import { journey } from './journey';
-import type { Keys } from './keys';
-import { button, dialog, field, givenStream, link, openStream, openTab, signInToApp } from './steps';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp } from '#testing/account-api.ts';
+import type { World } from '#e2e/support/world.ts';
+import { journey } from './journey.ts';
+import type { Keys } from './keys.ts';
+import { button, dialog, field, givenStream, link, openStream, openTab, signInToApp } from './steps.ts';
 
 async function bodyOf({ cluster }: World, stream: string, seq: number) {
   const { message } = await askApp(cluster, `STREAM.MSG.GET.${stream}`, { seq });

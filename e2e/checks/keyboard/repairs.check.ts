@@ -1,11 +1,11 @@
 import { expect, type Page } from '@playwright/test';
-import { askApp } from '../../../src/testing/account-api';
-import { holderOf, sampleServers } from '../../../src/testing/monitoring';
-import { proceedTo, verdict } from '../../support/maintenance';
-import type { World } from '../../support/world';
-import { journey, patient } from './journey';
-import type { Keys } from './keys';
-import { button, chooseFromMenu, confirm, dialog, field, givenStream, openStream } from './steps';
+import { askApp } from '#testing/account-api.ts';
+import { holderOf, sampleServers } from '#testing/monitoring.ts';
+import { proceedTo, verdict } from '#e2e/support/maintenance.ts';
+import type { World } from '#e2e/support/world.ts';
+import { journey, patient } from './journey.ts';
+import type { Keys } from './keys.ts';
+import { button, chooseFromMenu, confirm, dialog, field, givenStream, openStream } from './steps.ts';
 
 const copiesOf = async ({ cluster }: World, stream: string) =>
   (await sampleServers(cluster)).streams.get(`APP/${stream}`)!.copies;

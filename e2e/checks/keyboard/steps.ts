@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { askApp, createStream, publishAsApp } from '../../../src/testing/account-api';
-import { actionsButton } from '../../support/action-menu';
-import type { World } from '../../support/world';
-import { patient } from './journey';
-import type { Keys } from './keys';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
+import { actionsButton } from '#e2e/support/action-menu.ts';
+import type { World } from '#e2e/support/world.ts';
+import { patient } from './journey.ts';
+import type { Keys } from './keys.ts';
 
 export const button = (scope: Page | Locator, name: string | RegExp) =>
   scope.getByRole('button', { name, exact: true });

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
-import { createStream, publishAsApp } from '../../../src/testing/account-api';
-import { goTo } from '../../support/console';
-import { journey, test } from './journey';
+import { createStream, publishAsApp } from '#testing/account-api.ts';
+import { goTo } from '#e2e/support/console.ts';
+import { journey, test } from './journey.ts';
 
 test.use({ viewport: { width: 320, height: 240 } });
 

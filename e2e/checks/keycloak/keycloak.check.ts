@@ -1,10 +1,10 @@
 /** Keycloak with its defaults, and only the steps of `docs/operate/identity-providers.md`. */
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { stopServices } from '../../support/service';
-import { password, test } from '../../support/team';
-import { look } from '../questions/look';
-import { startKeycloak } from './keycloak';
+import { stopServices } from '#e2e/support/service.ts';
+import { password, test } from '#e2e/support/team.ts';
+import { look } from '#e2e/checks/questions/look.ts';
+import { startKeycloak } from './keycloak.ts';
 
 test.afterEach(stopServices);
 

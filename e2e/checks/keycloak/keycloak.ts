@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { outputOf, portForProgram } from '../../support/programs';
-import { afterServices } from '../../support/service';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { outputOf, portForProgram } from '#e2e/support/programs.ts';
+import { afterServices } from '#e2e/support/service.ts';
 
 /** A new Keycloak in development mode. As `localhost`, it is another site than a service on 127.0.0.1. */
 export async function startKeycloak() {

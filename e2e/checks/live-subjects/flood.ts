@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
 
 export const floodRate = 100_000;
 export const floodSeconds = 20;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { choosePorts, releasePort } from '../../../scripts/cluster/ports.ts';
-import { ServerProcess } from '../../../scripts/cluster/server-process.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { choosePorts, releasePort } from '#scripts/cluster/ports.ts';
+import { ServerProcess } from '#scripts/cluster/server-process.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 
 /** Joins a server of the line 2.10 to the first one, as a leaf node that shares only the account `APP`. */
 export async function startOldLeaf(cluster: Cluster, name: string) {

@@ -2,20 +2,20 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { hashToken, newToken } from '../../../src/service/access/credentials';
-import { openDemo } from '../../support/console';
-import { bearer } from '../../support/frame-tokens';
-import { openFromPalette } from '../../support/live-subjects';
-import { addConnection } from '../../support/login';
-import { visit } from '../../support/operations';
-import { afterServices, clientUrl, startService } from '../../support/service';
-import { openSocket } from '../../support/service-client';
-import { expect, test } from '../../support/test';
-import { startTraceWorld, subscribers, type TraceWorld } from '../../support/trace-world';
-import { natsAs } from '../parity/cli';
-import { startOldLeaf } from './old-leaf';
-import { drawnSteps, printedSteps } from './trace-steps';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { hashToken, newToken } from '#service/access/credentials.ts';
+import { openDemo } from '#e2e/support/console.ts';
+import { bearer } from '#e2e/support/frame-tokens.ts';
+import { openFromPalette } from '#e2e/support/live-subjects.ts';
+import { addConnection } from '#e2e/support/login.ts';
+import { visit } from '#e2e/support/operations.ts';
+import { afterServices, clientUrl, startService } from '#e2e/support/service.ts';
+import { openSocket } from '#e2e/support/service-client.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { startTraceWorld, subscribers, type TraceWorld } from '#e2e/support/trace-world.ts';
+import { natsAs } from '#e2e/checks/parity/cli.ts';
+import { startOldLeaf } from './old-leaf.ts';
+import { drawnSteps, printedSteps } from './trace-steps.ts';
 
 let world: TraceWorld;
 

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { afterServices } from '../../support/service';
-import type { Tab } from './tab';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import type { Tab } from './tab.ts';
 
 export async function openFirefox(): Promise<Tab> {
   const send = await connect(await startFirefox());

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { choosePort, releasePort } from '../../../scripts/cluster/ports.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { afterServices } from '../../support/service';
-import type { Tab } from './tab';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import type { Tab } from './tab.ts';
 
 export async function openWebKit(): Promise<Tab> {
   const xvfb = ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1440x900x24'];

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { AckPolicy, nanos, type ConsumerConfig, type JetStreamManager, type NatsConnection } from 'nats.ws';
-import { askUntilAnswered } from '../../../scripts/demo/ask.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import type { Cluster, World } from '../../support/world';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import type { Cluster, World } from '#e2e/support/world.ts';
 
 const hour = nanos(3_600_000);
 

@@ -1,6 +1,6 @@
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
-import { run } from '../../../scripts/setup/run.ts';
-import type { Cluster } from '../../support/world';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { run } from '#scripts/setup/run.ts';
+import type { Cluster } from '#e2e/support/world.ts';
 
 export interface StreamInfo {
   readonly config: {

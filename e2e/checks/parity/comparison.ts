@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import type { Shown } from './shown';
+import type { Shown } from './shown.ts';
 
 /** What the CLI prints, by row and then under the page's column id or label. */
 export type Expected = Readonly<Record<string, Readonly<Record<string, string | number>>>>;

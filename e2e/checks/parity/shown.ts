@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { exportJson } from '../../support/export';
+import { exportJson } from '#e2e/support/export.ts';
 
 /** What a row or a page shows, by column id or by label. */
 export type Shown = Readonly<Record<string, string>>;

@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import * as v from 'valibot';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { runConclave } from '../../../scripts/service/process.ts';
-import { prepareBareServers } from '../../../src/testing/bare-server';
-import { reportDocument } from '../../../src/text/report/report-document';
-import { afterServices, stopServices } from '../../support/service';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { runConclave } from '#scripts/service/process.ts';
+import { prepareBareServers } from '#testing/bare-server.ts';
+import { reportDocument } from '#text/report/report-document.ts';
+import { afterServices, stopServices } from '#e2e/support/service.ts';
 
 /** For each check of the CLI that fails here: the finding that says the same, or the reason that the report gives. */
 const counterparts: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import { test, type Page } from '@playwright/test';
-import { expectCleanIn } from '../../support/axe';
+import { expectCleanIn } from '#e2e/support/axe.ts';
 
 /** Checks a page in both themes, and leaves its pictures among the test's results. */
 export async function look(page: Page, name: string): Promise<void> {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { shardName } from '../../../scripts/demo/realistic.ts';
-import { askApp, createStream } from '../../../src/testing/account-api';
-import { goTo, waitForHealthy } from '../../support/console';
-import { afterServices, startService, stopServices } from '../../support/service';
-import { startWorld } from '../../support/world';
-import { look } from './look';
+import { connectAs } from '#scripts/demo/client.ts';
+import { shardName } from '#scripts/demo/realistic.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { goTo, waitForHealthy } from '#e2e/support/console.ts';
+import { afterServices, startService, stopServices } from '#e2e/support/service.ts';
+import { startWorld } from '#e2e/support/world.ts';
+import { look } from './look.ts';
 
 const timeZone = 'Asia/Kolkata';
 test.use({ timezoneId: timeZone, viewport: { width: 1440, height: 900 }, actionTimeout: 30_000 });

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { createCommands } from '../../../src/commands/create-commands';
-import type { FindingCode } from '../../../src/domain/cluster/diagnosis/codes';
-import type { Finding } from '../../../src/domain/cluster/diagnosis/finding';
-import type { Incident } from '../../../src/domain/cluster/diagnosis/incident';
-import { watchIncidents } from '../../../src/testing/findings/watch-incidents';
-import type { Cluster } from '../../support/world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { watchIncidents } from '#testing/findings/watch-incidents.ts';
+import type { Cluster } from '#e2e/support/world.ts';
 
 /** What is true while one of the demo's servers is stopped. It has R1 and R2 assets, which stop with their server. */
 const causes: readonly FindingCode[] = ['serverLeaving', 'serverStopped'];

@@ -1,9 +1,9 @@
 import { expect, type Browser } from '@playwright/test';
-import { keepSampling, type ClusterSample } from '../../../src/testing/monitoring';
-import type { World } from '../../support/world';
-import { Facts } from '../truth/facts';
-import { byServers, noFaults, watchPages } from '../truth/watch';
-import { recordShownBehind, type Word } from './shown-behind';
+import { keepSampling, type ClusterSample } from '#testing/monitoring.ts';
+import type { World } from '#e2e/support/world.ts';
+import { Facts } from '#e2e/checks/truth/facts.ts';
+import { byServers, noFaults, watchPages } from '#e2e/checks/truth/watch.ts';
+import { recordShownBehind, type Word } from './shown-behind.ts';
 
 /** The page may show data that is up to one poll old (ms). */
 const round = 1_000;

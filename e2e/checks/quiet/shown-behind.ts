@@ -1,7 +1,7 @@
 import { expect, type Browser } from '@playwright/test';
-import { goTo, openDemo } from '../../support/console';
-import { recordMarks, type MarkEntry } from '../../support/marks';
-import type { World } from '../../support/world';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { recordMarks, type MarkEntry } from '#e2e/support/marks.ts';
+import type { World } from '#e2e/support/world.ts';
 
 const attributes = ['data-state', 'data-account', 'data-stream', 'data-server', 'data-messages-behind', 'data-as-of'];
 

@@ -1,8 +1,8 @@
-import { excessOf, forWork, report } from '../../../src/testing/bench-results';
-import { expect, test } from '../../support/test';
-import { timeFirstView } from './first-view';
-import { median } from './median';
-import { largeSubject, realSubject, subjectsOfEachTest } from './subjects';
+import { excessOf, forWork, report } from '#testing/bench-results.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { timeFirstView } from './first-view.ts';
+import { median } from './median.ts';
+import { largeSubject, realSubject, subjectsOfEachTest } from './subjects.ts';
 
 const limit = forWork({ median: 300 });
 

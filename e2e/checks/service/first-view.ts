@@ -1,6 +1,6 @@
 import type { Browser } from '@playwright/test';
-import { signedInBrowser } from './pages';
-import type { Subject } from './subjects';
+import { signedInBrowser } from './pages.ts';
+import type { Subject } from './subjects.ts';
 
 export type FirstScreen = 'overview' | 'streams';
 

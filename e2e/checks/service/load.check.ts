@@ -1,9 +1,9 @@
 import { setTimeout as measureFor } from 'node:timers/promises';
-import { recordMarks } from '../../support/marks';
-import { expect, test } from '../../support/test';
-import { timeFirstView } from './first-view';
-import { open, signedInBrowser } from './pages';
-import { largeSubject, realSubject, subjectsOfEachTest } from './subjects';
+import { recordMarks } from '#e2e/support/marks.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { timeFirstView } from './first-view.ts';
+import { open, signedInBrowser } from './pages.ts';
+import { largeSubject, realSubject, subjectsOfEachTest } from './subjects.ts';
 
 const minute = 60_000;
 

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
-import { afterServices } from '../../support/service';
+import { afterServices } from '#e2e/support/service.ts';
 
 /** A control group in which the kernel kills what takes more memory, as in a pod. Needs root on Linux. */
 export function memoryLimit(bytes: number) {

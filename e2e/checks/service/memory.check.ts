@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { setTimeout as measureFor } from 'node:timers/promises';
-import { excessOf, report } from '../../../src/testing/bench-results';
-import { expect, test } from '../../support/test';
-import { median } from './median';
-import { open, signedInBrowser } from './pages';
-import { largeSubject, realSubject, subjectsOfEachTest } from './subjects';
+import { excessOf, report } from '#testing/bench-results.ts';
+import { expect, test } from '#e2e/support/test.ts';
+import { median } from './median.ts';
+import { open, signedInBrowser } from './pages.ts';
+import { largeSubject, realSubject, subjectsOfEachTest } from './subjects.ts';
 
 const soakMinutes = Number(process.env['CONCLAVE_SOAK_MINUTES'] ?? 20);
 const limit = { max: 300 };

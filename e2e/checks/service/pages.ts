@@ -1,5 +1,5 @@
 import { expect, type Browser, type BrowserContext, type Page } from '@playwright/test';
-import type { Subject } from './subjects';
+import type { Subject } from './subjects.ts';
 
 /** A browser that is signed in to the service and has nothing in its cache. */
 export async function signedInBrowser(browser: Browser, { service }: Subject): Promise<BrowserContext> {

@@ -1,16 +1,16 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { fillDemo } from '../../../scripts/fixture/fill.ts';
-import { startTraffic } from '../../../scripts/fixture/traffic.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { serveCluster, type ClusterService } from '../../../scripts/service/for-cluster.ts';
-import { demoBuild } from '../../../scripts/setup/build.ts';
-import { generateCluster } from '../../../src/testing/scripted-server/cluster';
-import { startScriptedServer } from '../../../src/testing/scripted-server/scripted-server';
-import { test } from '../../support/test';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { fillDemo } from '#scripts/fixture/fill.ts';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { serveCluster, type ClusterService } from '#scripts/service/for-cluster.ts';
+import { demoBuild } from '#scripts/setup/build.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { test } from '#e2e/support/test.ts';
 
 /** A service and the cluster that it is measured against. */
 export interface Subject {

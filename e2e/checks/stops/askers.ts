@@ -1,9 +1,9 @@
 /** The two ways to ask whether a server may stop. Each holds the grant after a yes. */
 import type { Page } from '@playwright/test';
-import { goTo } from '../../support/console';
-import { verdict } from '../../support/maintenance';
-import type { serveForScripts } from '../automation/scripted-service';
-import type { StopCase } from './cases';
+import { goTo } from '#e2e/support/console.ts';
+import { verdict } from '#e2e/support/maintenance.ts';
+import type { serveForScripts } from '#e2e/checks/automation/scripted-service.ts';
+import type { StopCase } from './cases.ts';
 
 export interface Answer {
   readonly isYes: boolean;

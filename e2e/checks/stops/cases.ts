@@ -1,5 +1,5 @@
 /** Random situations in which someone asks whether a server may stop, and what the right answer is. */
-import { Random } from '../../../src/testing/asset-config/random';
+import { Random } from '#testing/asset-config/random.ts';
 
 /** The application is connected to this server, which no fault cuts off. So is the service, until that server is stopped. */
 export const home = 'n1';

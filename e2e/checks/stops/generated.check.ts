@@ -4,16 +4,16 @@
  */
 import { randomInt } from 'node:crypto';
 import { expect, test, type Page } from '@playwright/test';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { accountId, domainName, streamKey, streamName } from '../../../src/domain/base/ids';
-import { openServicePage } from '../../../src/testing/service-page';
-import { churnConsumers, churnStreams, interestStream } from '../../support/churn';
-import { waitForOverview } from '../../support/console';
-import { afterServices, clientUrl, stopServices } from '../../support/service';
-import { serveForScripts } from '../automation/scripted-service';
-import { commandAsker, pageAsker, type Answer } from './askers';
-import { dealCases, describeCase, home, keepsChanging, rightAnswer, withoutAccess, type StopCase } from './cases';
-import { stopLab } from './lab';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { openServicePage } from '#testing/service-page.ts';
+import { churnConsumers, churnStreams, interestStream } from '#e2e/support/churn.ts';
+import { waitForOverview } from '#e2e/support/console.ts';
+import { afterServices, clientUrl, stopServices } from '#e2e/support/service.ts';
+import { serveForScripts } from '#e2e/checks/automation/scripted-service.ts';
+import { commandAsker, pageAsker, type Answer } from './askers.ts';
+import { dealCases, describeCase, home, keepsChanging, rightAnswer, withoutAccess, type StopCase } from './cases.ts';
+import { stopLab } from './lab.ts';
 
 const count = Number(process.env['CONCLAVE_STOP_COUNT'] ?? 8);
 const only = process.env['CONCLAVE_STOP_CASE']?.split(',').map(Number);

@@ -2,16 +2,16 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Accounts, Login } from '../../../scripts/cluster/accounts.ts';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { ReplicaLab } from '../../../src/testing/findings/replica-lab';
-import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import { afterServices } from '../../support/service';
-import { harmedByFault, type StopCase } from './cases';
+import type { Accounts, Login } from '#scripts/cluster/accounts.ts';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { ReplicaLab } from '#testing/findings/replica-lab.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { afterServices } from '#e2e/support/service.ts';
+import { harmedByFault, type StopCase } from './cases.ts';
 
 const filled = 10;
 const bodyOf = (seq: number) => `<message ${seq}>`;

@@ -1,5 +1,5 @@
-import { leaveDurable, publishMany } from '../../../scripts/streaming/fill.ts';
-import type { StreamingServers } from '../../../scripts/streaming/system.ts';
+import { leaveDurable, publishMany } from '#scripts/streaming/fill.ts';
+import type { StreamingServers } from '#scripts/streaming/system.ts';
 
 export const channels = Array.from({ length: 10 }, (_, index) => `orders.r${index}`);
 

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { expect } from '@playwright/test';
 import type { Consumer, JsMsg } from 'nats.ws';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import type { ReceivedMessage } from '../../../scripts/streaming/client.ts';
-import type { StreamingServers } from '../../../scripts/streaming/system.ts';
-import type { Cluster } from '../../support/world';
-import type { LeftDurable } from './old-system';
+import { connectAs } from '#scripts/demo/client.ts';
+import type { ReceivedMessage } from '#scripts/streaming/client.ts';
+import type { StreamingServers } from '#scripts/streaming/system.ts';
+import type { Cluster } from '#e2e/support/world.ts';
+import type { LeftDurable } from './old-system.ts';
 
 export async function lastSequences(old: StreamingServers): Promise<ReadonlyMap<string, number>> {
   const response = await fetch(`${old.server(await old.waitForActive()).monitorUrl}/streaming/channelsz?subs=1`);

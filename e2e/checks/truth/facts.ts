@@ -1,5 +1,5 @@
-import type { Fact, Moment } from '../../../src/testing/truthfulness';
-import type { Cluster } from '../../support/world';
+import type { Fact, Moment } from '#testing/truthfulness.ts';
+import type { Cluster } from '#e2e/support/world.ts';
 
 /** The sampling interval, and how long a running server may take to respond (ms). */
 const period = 250;

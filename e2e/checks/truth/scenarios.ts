@@ -1,12 +1,12 @@
 import { expect, type Page } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { askApp, askAs, createStream } from '../../../src/testing/account-api';
-import { holderOf } from '../../../src/testing/monitoring';
-import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import { streamRow } from '../../support/console';
-import { heal, type World, type WorldOptions } from '../../support/world';
-import type { Facts } from './facts';
-import { byConfiguration, byServers, byStreams } from './watch';
+import { connectAs } from '#scripts/demo/client.ts';
+import { askApp, askAs, createStream } from '#testing/account-api.ts';
+import { holderOf } from '#testing/monitoring.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { streamRow } from '#e2e/support/console.ts';
+import { heal, type World, type WorldOptions } from '#e2e/support/world.ts';
+import type { Facts } from './facts.ts';
+import { byConfiguration, byServers, byStreams } from './watch.ts';
 
 /** The context passed to a scenario. */
 export interface Stage {

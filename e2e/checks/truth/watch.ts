@@ -9,11 +9,11 @@ import {
   type Score,
   type ScoringWindow,
   type Timeline,
-} from '../../../src/testing/truthfulness';
-import { goTo, openDemo } from '../../support/console';
-import { recordMarks, type MarkEntry } from '../../support/marks';
-import type { World } from '../../support/world';
-import type { Facts } from './facts';
+} from '#testing/truthfulness.ts';
+import { goTo, openDemo } from '#e2e/support/console.ts';
+import { recordMarks, type MarkEntry } from '#e2e/support/marks.ts';
+import type { World } from '#e2e/support/world.ts';
+import type { Facts } from './facts.ts';
 
 /** The result of a scenario, in seconds. */
 export interface Row extends Score {

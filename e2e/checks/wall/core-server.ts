@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import type { Cluster } from '../../support/world';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { Cluster } from '#e2e/support/world.ts';
 
 /** Adds the server `core`, which has no JetStream. Returns a function that stops it. */
 export async function startCoreServer(cluster: Cluster): Promise<() => Promise<unknown>> {

@@ -1,6 +1,6 @@
 /** The faults of a demo beyond those of its servers' processes. The panel and `npm run cluster` both come here. */
 
-import type { FaultName } from '../options.ts';
+import type { FaultName } from '#scripts/demo/options.ts';
 
 export interface Fault {
   isActive: () => boolean;

@@ -4,8 +4,8 @@
  */
 import { copyFileSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { waitFor } from '../../cluster/wait.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import type { Fault } from './faults.ts';
 
 const [lostBlock, laterBlock] = ['2.blk', '3.blk'];

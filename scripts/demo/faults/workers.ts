@@ -1,9 +1,9 @@
 /** The faults of the shop's workers. */
-import type { Cluster } from '../../cluster/cluster.ts';
-import { askUntilAnswered } from '../ask.ts';
-import { connectAs } from '../client.ts';
-import { announce, newOrder } from '../shop/orders.ts';
-import type { Troubles } from '../shop/troubles.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { announce, newOrder } from '#scripts/demo/shop/orders.ts';
+import type { Troubles } from '#scripts/demo/shop/troubles.ts';
 import type { Fault } from './faults.ts';
 
 export const slowWorker = (troubles: Troubles): Fault => ({

@@ -1,8 +1,8 @@
 /** What the shop has before its first order: a catalogue, settings, and a price list. */
-import type { Cluster } from '../../cluster/cluster.ts';
-import { publishJson } from '../applications.ts';
-import { askUntilAnswered } from '../ask.ts';
-import { names, withAccount } from '../create-assets.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { publishJson } from '#scripts/demo/applications.ts';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { names, withAccount } from '#scripts/demo/create-assets.ts';
 import { products } from './products.ts';
 
 const settings = {

@@ -6,9 +6,9 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { NatsConnection, JetStreamManager } from 'nats.ws';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { askUntilAnswered } from '../ask.ts';
-import { names, withAccount } from '../create-assets.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
+import { names, withAccount } from '#scripts/demo/create-assets.ts';
 import { orderSubjects, shopAssets } from './streams.ts';
 
 export type Connection = NatsConnection;

@@ -1,8 +1,8 @@
 /** The way of an order through the account ORDERS: it is placed, invoiced, charged, packed and shipped. */
 import { randomBytes } from 'node:crypto';
 import type { NatsConnection, JsMsg } from 'nats.ws';
-import { fullPace, publishJson, type Worker, type Application } from '../applications.ts';
-import { between, newId, oneOf } from '../random.ts';
+import { fullPace, publishJson, type Worker, type Application } from '#scripts/demo/applications.ts';
+import { between, newId, oneOf } from '#scripts/demo/random.ts';
 import { products } from './products.ts';
 import type { Troubles } from './troubles.ts';
 

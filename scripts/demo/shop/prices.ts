@@ -1,8 +1,8 @@
 /** The shop's pricing, which publishes Protobuf. */
 import { fileURLToPath } from 'node:url';
 import protobuf from 'protobufjs';
-import type { Job, Application } from '../applications.ts';
-import { between, oneOf } from '../random.ts';
+import type { Job, Application } from '#scripts/demo/applications.ts';
+import { between, oneOf } from '#scripts/demo/random.ts';
 import { products } from './products.ts';
 
 const priceChanged = protobuf

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { edgeWorkload } from '../edge-assets.ts';
-import { realisticWorkload } from '../realistic.ts';
+import { edgeWorkload } from '#scripts/demo/edge-assets.ts';
+import { realisticWorkload } from '#scripts/demo/realistic.ts';
 import { orderApplications } from './orders.ts';
 import { storefrontApplications } from './storefront.ts';
 import { shopAssets, superShopAssets } from './streams.ts';

@@ -1,7 +1,7 @@
 /** The shop's stock service, which replies to requests. No stream stores them. */
 import { headers, type Msg } from 'nats.ws';
-import type { Job, Application } from '../applications.ts';
-import { between, oneOf } from '../random.ts';
+import type { Job, Application } from '#scripts/demo/applications.ts';
+import { between, oneOf } from '#scripts/demo/random.ts';
 import { products } from './products.ts';
 
 /** @param request on `stock.SKU` */

@@ -1,6 +1,6 @@
 /** The shop's web site, in the account APP: visitors view products, search and fill carts. */
-import { publishJson, type Job, type Application } from '../applications.ts';
-import { between, newId, oneOf } from '../random.ts';
+import { publishJson, type Job, type Application } from '#scripts/demo/applications.ts';
+import { between, newId, oneOf } from '#scripts/demo/random.ts';
 import { newCustomerId, newOrder } from './orders.ts';
 import { pricing } from './prices.ts';
 import { products } from './products.ts';

@@ -1,6 +1,6 @@
 /** The shop's streams and consumers. Each stream is emptied by its consumers or has an age limit, so storage levels off. */
-import { between } from '../random.ts';
-import type { DemoStream, ConsumerConfig, Assets } from '../tables.ts';
+import { between } from '#scripts/demo/random.ts';
+import type { DemoStream, ConsumerConfig, Assets } from '#scripts/demo/tables.ts';
 
 const seconds = 1_000_000_000;
 const replicated = { num_replicas: 3, max_bytes: 32 * 1024 * 1024 };

@@ -1,7 +1,7 @@
-import { clusterPrefix } from '../../state/cluster-path';
-import { ButtonLink } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import { clusterPrefix } from '#state/cluster-path.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** The page's path names a cluster that the service does not have. */
 export function ClusterGone() {

@@ -1,16 +1,16 @@
 import { clsx } from 'clsx';
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { leaveFor } from '../../state/actions/work-in-progress';
-import { useServedCluster } from '../../state/service/served-cluster';
-import { useClusterList } from '../../state/service/use-cluster-list';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { useRouteInfo } from '../shell/route-info';
-import { stateWord } from './cluster-state';
-import { switchTarget } from './switch-target';
+import { leaveFor } from '#state/actions/work-in-progress.ts';
+import { useServedCluster } from '#state/service/served-cluster.ts';
+import { useClusterList } from '#state/service/use-cluster-list.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useRouteInfo } from '#app/shell/route-info.ts';
+import { stateWord } from './cluster-state.ts';
+import { switchTarget } from './switch-target.ts';
 
 /** A link to each of the service's clusters, with its state. `onFollow`: one of them was chosen. */
 export function ClusterLinks({ onFollow }: { readonly onFollow?: () => void }) {

@@ -1,9 +1,9 @@
-import type { ListedCluster } from '../../domain/session/installation/served-clusters';
-import { Siblings } from '../../lib/names/siblings';
-import { withLabel } from '../../text/locale';
-import type { Translate } from '../../text/translator';
-import type { Tone } from '../../ui/tone';
-import { nameInWidth } from '../../widgets/text-width';
+import type { ListedCluster } from '#domain/session/installation/served-clusters.ts';
+import { Siblings } from '#lib/names/siblings.ts';
+import { withLabel } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Tone } from '#ui/tone.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
 
 /** A cluster's state in a word. */
 export function stateWord(t: Translate, { isConnected, mark }: ListedCluster, isStale: boolean): string {

@@ -1,20 +1,20 @@
 import { clsx } from 'clsx';
 import { ChevronDown } from 'lucide-react';
 import { useId } from 'react';
-import { labelledName, type ListedCluster } from '../../domain/session/installation/served-clusters';
-import { useServedCluster, useClusterLabel } from '../../state/service/served-cluster';
-import { useClusterList } from '../../state/service/use-cluster-list';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { NameScope, type NameReaders } from '../../ui/names/name-scope';
-import { Popover } from '../../ui/popover';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { useWorstState } from '../shell/use-worst-state';
-import { ClusterLinks } from './cluster-links';
-import { othersSummary } from './cluster-state';
+import { labelledName, type ListedCluster } from '#domain/session/installation/served-clusters.ts';
+import { useServedCluster, useClusterLabel } from '#state/service/served-cluster.ts';
+import { useClusterList } from '#state/service/use-cluster-list.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { NameScope, type NameReaders } from '#ui/names/name-scope.tsx';
+import { Popover } from '#ui/popover.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { useWorstState } from '#app/shell/use-worst-state.ts';
+import { ClusterLinks } from './cluster-links.tsx';
+import { othersSummary } from './cluster-state.ts';
 
 const clusterNames: NameReaders<ListedCluster> = { cluster: ({ label, name }) => labelledName(label, name) };
 

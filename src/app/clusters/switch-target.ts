@@ -1,6 +1,6 @@
-import type { ListedCluster } from '../../domain/session/installation/served-clusters';
-import { destinations } from '../shell/nav';
-import type { RouteInfo } from '../shell/route-info';
+import type { ListedCluster } from '#domain/session/installation/served-clusters.ts';
+import { destinations } from '#app/shell/nav.ts';
+import type { RouteInfo } from '#app/shell/route-info.ts';
 
 /**
  * The address of the same kind of page in another cluster. The page of a single stream or server, and any form, gives

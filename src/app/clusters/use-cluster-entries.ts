@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import { labelledName } from '../../domain/session/installation/served-clusters';
-import { useServedCluster } from '../../state/service/served-cluster';
-import { useClusterList } from '../../state/service/use-cluster-list';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import type { PaletteEntry } from '../shell/palette-entries';
-import { useRouteInfo } from '../shell/route-info';
-import { stateWord } from './cluster-state';
-import { switchTarget } from './switch-target';
+import { labelledName } from '#domain/session/installation/served-clusters.ts';
+import { useServedCluster } from '#state/service/served-cluster.ts';
+import { useClusterList } from '#state/service/use-cluster-list.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import type { PaletteEntry } from '#app/shell/palette-entries.ts';
+import { useRouteInfo } from '#app/shell/route-info.ts';
+import { stateWord } from './cluster-state.ts';
+import { switchTarget } from './switch-target.ts';
 
 /** The service's other clusters, for the palette. */
 export function useClusterEntries(): readonly PaletteEntry[] {

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { useEngine } from '../../state/engine/engine-context';
-import { useConnect } from '../../state/sign-in/use-connect';
-import { Button } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import type { DemoCluster } from './demo';
-import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useConnect } from '#state/sign-in/use-connect.ts';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { DemoCluster } from './demo.tsx';
+import { connectRequest, signInToAccounts, type DemoRole } from './demo-request.ts';
 
 export interface DemoOfferProps {
   readonly cluster: DemoCluster;

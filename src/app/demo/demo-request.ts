@@ -1,7 +1,7 @@
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { installationSettings } from '../../state/installation';
-import type { DemoCluster } from './demo';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { installationSettings } from '#state/installation.ts';
+import type { DemoCluster } from './demo.tsx';
 
 export type DemoRole = 'admin' | 'observer';
 

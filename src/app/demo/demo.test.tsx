@@ -2,12 +2,12 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ToEngine } from '../../engine/protocol';
-import { ok } from '../../lib/result';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { startI18n } from '../i18n/start';
-import { prepareDemo } from './demo';
+import type { ToEngine } from '#engine/protocol.ts';
+import { ok } from '#lib/result.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { startI18n } from '#app/i18n/start.ts';
+import { prepareDemo } from './demo.tsx';
 
 const logins = {
   name: 'C1',

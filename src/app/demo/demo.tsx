@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
-import { streamingEntry } from '../../domain/session/installation/streaming-setting.ts';
-import { tabStorage } from '../../lib/storage';
-import type { WantedUser } from '../../pages/connect/connect-page';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { DemoFailed, DemoOffer } from './demo-offer';
-import { postToDemo } from '../../state/demo/demo-post';
-import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
+import { streamingEntry } from '#domain/session/installation/streaming-setting.ts';
+import { tabStorage } from '#lib/storage.ts';
+import type { WantedUser } from '#pages/connect/connect-page.tsx';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { DemoFailed, DemoOffer } from './demo-offer.tsx';
+import { postToDemo } from '#state/demo/demo-post.ts';
+import { connectRequest, signInToAccounts, type DemoRole } from './demo-request.ts';
 
 const loginSchema = v.object({ user: v.string(), password: v.string(), inboxPrefix: v.optional(v.string()) });
 const offerSchema = v.object({
@@ -43,7 +43,7 @@ export async function prepareDemo(client: EngineClient, user: WantedUser = 'syst
     tabStorage.set(roleKey, role);
   };
   const hasPanel = cluster.hasPanel && user === 'system';
-  const panelButton = hasPanel ? (await import('./panel/demo-button')).installDemoButton(code) : null;
+  const panelButton = hasPanel ? (await import('./panel/demo-button.tsx')).installDemoButton(code) : null;
   return <DemoOffer cluster={cluster} offersAdmin={user === 'system'} onRole={onRole} panelButton={panelButton} />;
 }
 

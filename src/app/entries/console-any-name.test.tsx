@@ -1,13 +1,13 @@
 // @vitest-environment jsdom
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { accountId, domainName, streamName } from '../../domain/base/ids';
-import { openConsole, until } from '../../testing/console';
-import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { writing } from './flows';
+import { createCommands } from '#commands/create-commands.ts';
+import { accountId, domainName, streamName } from '#domain/base/ids.ts';
+import { openConsole, until } from '#testing/console.tsx';
+import { addStream, generateCluster } from '#testing/scripted-server/cluster.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const names = [

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { realSettingsKey } from '../../domain/base/temporary-settings';
-import { openConsole, until } from '../../testing/console';
-import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
-import { writing } from './flows';
+import { createCommands } from '#commands/create-commands.ts';
+import { realSettingsKey } from '#domain/base/temporary-settings.ts';
+import { openConsole, until } from '#testing/console.tsx';
+import { addStream, generateCluster } from '#testing/scripted-server/cluster.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 

@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { shardName } from '../../../scripts/demo/realistic.ts';
-import { createCommands } from '../../commands/create-commands';
-import { openConsole, pass, until } from '../../testing/console';
-import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
-import { realisticCluster } from '../../testing/scripted-server/realistic-cluster';
-import { writing } from './flows';
+import { shardName } from '#scripts/demo/realistic.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { openConsole, pass, until } from '#testing/console.tsx';
+import { addStream, generateCluster } from '#testing/scripted-server/cluster.ts';
+import { realisticCluster } from '#testing/scripted-server/realistic-cluster.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const stream = `streams/%24G/${shardName('ORDER_FULFILLMENT', 0)}`;

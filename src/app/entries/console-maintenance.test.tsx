@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { serverName } from '../../domain/base/ids';
-import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
-import { openConsole, pass, until } from '../../testing/console';
-import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
-import { writing } from './flows';
+import { createCommands } from '#commands/create-commands.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { openConsole, pass, until } from '#testing/console.tsx';
+import { addStream, generateCluster, nodeOf, restart } from '#testing/scripted-server/cluster.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const maintenance = 'servers/n3/maintenance';

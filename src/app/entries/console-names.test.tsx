@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { realisticServers, shardName } from '../../../scripts/demo/realistic.ts';
-import { createCommands } from '../../commands/create-commands';
-import { openConsole, until } from '../../testing/console';
-import { addStream, nodeOf } from '../../testing/scripted-server/cluster';
-import { realisticCluster } from '../../testing/scripted-server/realistic-cluster';
-import { writing } from './flows';
+import { realisticServers, shardName } from '#scripts/demo/realistic.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { openConsole, until } from '#testing/console.tsx';
+import { addStream, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { realisticCluster } from '#testing/scripted-server/realistic-cluster.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const text = () => document.querySelector('main')!.textContent;

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { openConsole, pass } from '../../testing/console';
-import { generateCluster } from '../../testing/scripted-server/cluster';
+import { openConsole, pass } from '#testing/console.tsx';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
 
 /** Makes one server's replies to a request cost 15 s of the budget, and counts them. */
 async function opened(path: string, request: RegExp) {

@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { maxAuditEntries } from '../../domain/actions/audit/entry';
-import { localMs } from '../../domain/base/time';
-import { addStream, generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
-import { openConsole, pass, until } from '../../testing/console';
-import { writing } from './flows';
+import { createCommands } from '#commands/create-commands.ts';
+import { maxAuditEntries } from '#domain/actions/audit/entry.ts';
+import { localMs } from '#domain/base/time.ts';
+import { addStream, generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { openConsole, pass, until } from '#testing/console.tsx';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const textOf = (id: string) => screen.getByTestId(id).textContent;

@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { openConsole, until } from '../../testing/console';
-import { addStream, generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
-import { writing } from './flows';
+import { createCommands } from '#commands/create-commands.ts';
+import { openConsole, until } from '#testing/console.tsx';
+import { addStream, generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 

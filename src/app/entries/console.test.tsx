@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { openConsole, pass, until } from '../../testing/console';
-import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
-import { demoCluster } from '../../testing/scripted-server/demo-cluster';
-import { cutRoute } from '../../testing/scripted-server/links';
-import { writing } from './flows';
+import { createCommands } from '#commands/create-commands.ts';
+import { openConsole, pass, until } from '#testing/console.tsx';
+import { addStream, generateCluster, nodeOf, restart } from '#testing/scripted-server/cluster.ts';
+import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { cutRoute } from '#testing/scripted-server/links.ts';
+import { writing } from './flows.tsx';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const textOf = (id: string) => screen.getByTestId(id).textContent;

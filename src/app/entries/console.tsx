@@ -1,8 +1,8 @@
-import { FlowsProvider } from '../../state/flows';
-import { restoreTimeZone } from '../../ui/time-zone';
-import { ConsoleShell } from '../shell/console-shell';
-import { start } from '../start';
-import { writing } from './flows';
+import { FlowsProvider } from '#state/flows.tsx';
+import { restoreTimeZone } from '#ui/time-zone.ts';
+import { ConsoleShell } from '#app/shell/console-shell.tsx';
+import { start } from '#app/start.tsx';
+import { writing } from './flows.tsx';
 
 restoreTimeZone();
 

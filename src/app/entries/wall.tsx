@@ -1,4 +1,4 @@
-import engineUrl from '../../engine/read.ts?worker&url';
+import engineUrl from '#engine/read.ts?worker&url';
 
 // A static import would put the wall into the chunk that all documents start with.
-void import('../wall/start').then(({ startWall }) => startWall(engineUrl));
+void import('#app/wall/start.tsx').then(({ startWall }) => startWall(engineUrl));

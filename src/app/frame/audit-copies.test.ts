@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { EngineStatus } from '../../engine/protocol';
-import { err } from '../../lib/result';
-import { EngineClient } from '../../state/engine/engine-client';
-import { auditCopier } from './audit-copies';
-import type { Send } from './host-link';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
+import { err } from '#lib/result.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { auditCopier } from './audit-copies.ts';
+import type { Send } from './host-link.ts';
 
 const stream = streamKey(domainName(''), accountId('ORDERS'), streamName('NEW'));
 

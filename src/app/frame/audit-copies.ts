@@ -1,10 +1,10 @@
-import { subjectOf } from '../../domain/actions/commands/subject';
-import { randomId } from '../../lib/random-id';
-import type { AuditEvent } from '../../sdk/protocol';
-import type { ActionWatcher } from '../../state/actions/own-actions';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { currentTime } from '../../ui/use-now';
-import type { Send } from './host-link';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { randomId } from '#lib/random-id.ts';
+import type { AuditEvent } from '#sdk/protocol.ts';
+import type { ActionWatcher } from '#state/actions/own-actions.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { currentTime } from '#ui/use-now.ts';
+import type { Send } from './host-link.ts';
 
 /** Sends the host each action of this frame twice: as it starts, and with its outcome. Never its configuration or data. */
 export function auditCopier(client: EngineClient, send: Send): ActionWatcher {

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** A `Date` header is in whole seconds, and takes time to arrive (ms). */
 const tolerance: DurationMs = 2000;

@@ -1,11 +1,11 @@
-import { mayHideAudit } from '../../domain/session/installation/config';
-import { useEngineState, useStaleness } from '../../state/engine/use-engine-state';
-import { useFrame } from '../../state/frame';
-import { useInstallation } from '../../state/installation';
-import { useTranslation } from '../../ui/translate';
-import { Banner } from '../shell/banner';
-import { NewVersionBanner } from '../shell/new-version-banner';
-import { useDataAge } from '../shell/use-data-age';
+import { mayHideAudit } from '#domain/session/installation/config.ts';
+import { useEngineState, useStaleness } from '#state/engine/use-engine-state.ts';
+import { useFrame } from '#state/frame.ts';
+import { useInstallation } from '#state/installation.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Banner } from '#app/shell/banner.tsx';
+import { NewVersionBanner } from '#app/shell/new-version-banner.tsx';
+import { useDataAge } from '#app/shell/use-data-age.ts';
 
 /** Whoever looks at a frame runs neither the service nor the cluster, so this says what holds and not what to repair. */
 export function FrameBanner() {

@@ -1,5 +1,5 @@
-import type { Edge } from '../../sdk/protocol';
-import type { Send } from './host-link';
+import type { Edge } from '#sdk/protocol.ts';
+import type { Send } from './host-link.ts';
 
 /** In CSS pixels. A 320 px phone leaves this much inside a host's margins. */
 export const minWidth = 280;

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import { Button } from '../../ui/button';
-import { Mark } from '../../ui/mark';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { Banner } from '../shell/banner';
-import { problemText, type Problem, type ProblemSource } from './problems';
+import { Button } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Banner } from '#app/shell/banner.tsx';
+import { problemText, type Problem, type ProblemSource } from './problems.ts';
 
 export interface FrameRootProps {
   readonly problems: Readonly<Partial<Record<ProblemSource, Problem>>>;

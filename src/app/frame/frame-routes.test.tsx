@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { createMemoryHistory } from '@tanstack/react-router';
 import { expect, test } from 'vitest';
-import { makeRouter } from '../router';
-import { knownRoute } from './frame-routes';
+import { makeRouter } from '#app/router.tsx';
+import { knownRoute } from './frame-routes.ts';
 
 const router = makeRouter(() => null, createMemoryHistory());
 

@@ -1,7 +1,7 @@
 import { createBrowserHistory, createMemoryHistory, type AnyRouter, type RouterHistory } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { makeRouter } from '../router';
-import type { Send } from './host-link';
+import { makeRouter } from '#app/router.tsx';
+import type { Send } from './host-link.ts';
 
 const home = '/overview';
 const inCluster = /^\/c\/[^/?]+(?=\/[^?])/u;

@@ -1,15 +1,15 @@
 import { clsx } from 'clsx';
 import { useLayoutEffect } from 'react';
-import { useFrame } from '../../state/frame';
-import { RunsButton } from '../runs/runs-button';
-import { Content } from '../shell/content';
-import { Crumbs } from '../shell/crumbs';
-import { Freshness } from '../shell/freshness';
-import { RespondingServers } from '../shell/responding-servers';
-import { useRouteInfo } from '../shell/route-info';
-import { useRouteAnnouncer, useTabStatus } from '../shell/tab-status';
-import { FrameBanner } from './frame-banner';
-import { FrameTabs } from './frame-tabs';
+import { useFrame } from '#state/frame.ts';
+import { RunsButton } from '#app/runs/runs-button.tsx';
+import { Content } from '#app/shell/content.tsx';
+import { Crumbs } from '#app/shell/crumbs.tsx';
+import { Freshness } from '#app/shell/freshness.tsx';
+import { RespondingServers } from '#app/shell/responding-servers.tsx';
+import { useRouteInfo } from '#app/shell/route-info.ts';
+import { useRouteAnnouncer, useTabStatus } from '#app/shell/tab-status.ts';
+import { FrameBanner } from './frame-banner.tsx';
+import { FrameTabs } from './frame-tabs.tsx';
 
 /** The console's pages inside a host. Navigation is the host's, unless it asks for ours. */
 export function FrameShell() {

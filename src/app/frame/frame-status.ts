@@ -1,10 +1,10 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import { worstState } from '../../domain/cluster/diagnosis/worst-state';
-import type { Status } from '../../sdk/protocol';
-import type { EngineState } from '../../state/engine/engine-client';
-import { stalenessOf } from '../../state/engine/use-engine-state';
-import type { Send } from './host-link';
-import { connectionProblems, type TokenState } from './token-keeper';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { worstState } from '#domain/cluster/diagnosis/worst-state.ts';
+import type { Status } from '#sdk/protocol.ts';
+import type { EngineState } from '#state/engine/engine-client.ts';
+import { stalenessOf } from '#state/engine/use-engine-state.ts';
+import type { Send } from './host-link.ts';
+import { connectionProblems, type TokenState } from './token-keeper.ts';
 
 export type FrameStatus = Omit<Status, 'sinceMs'>;
 

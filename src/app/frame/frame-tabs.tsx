@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useTranslation } from '../../ui/translate';
-import { ProblemBadge } from '../shell/navigation';
-import { useRouteInfo } from '../shell/route-info';
-import { useScreens } from '../shell/use-screens';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { ProblemBadge } from '#app/shell/navigation.tsx';
+import { useRouteInfo } from '#app/shell/route-info.ts';
+import { useScreens } from '#app/shell/use-screens.ts';
 
 /** A row of links, because a host has a sidebar of its own. */
 export function FrameTabs() {

@@ -2,12 +2,12 @@ import i18next from 'i18next';
 import { StrictMode, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
-import { invariant } from '../../lib/invariant';
-import type { EmbedError } from '../../sdk/protocol';
-import { translate } from '../../text/translator';
-import { keepFocus } from '../../ui/keep-focus';
-import { FrameRoot, type FrameRootProps } from './frame-root';
-import { errorOf, type ProblemCode, type ProblemSource } from './problems';
+import { invariant } from '#lib/invariant.ts';
+import type { EmbedError } from '#sdk/protocol.ts';
+import { translate } from '#text/translator.ts';
+import { keepFocus } from '#ui/keep-focus.ts';
+import { FrameRoot, type FrameRootProps } from './frame-root.tsx';
+import { errorOf, type ProblemCode, type ProblemSource } from './problems.ts';
 
 /** What a frame shows. Every problem that appears in it is also sent to the host. */
 export class FrameView {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { HostLink, type HostPort, type WindowMessage } from './host-link';
+import { HostLink, type HostPort, type WindowMessage } from './host-link.ts';
 
 const host = 'https://console.example';
 const config = { scopes: ['read'], chrome: 'none', servers: [] };

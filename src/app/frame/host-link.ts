@@ -1,7 +1,7 @@
-import { randomId } from '../../lib/random-id';
-import type { EmbedConfig, EmbedError, FramePayloads } from '../../sdk/protocol';
-import { readConfig, readHostMessage, readInit, type HostMessage } from './host-messages';
-import type { ProblemCode } from './problems';
+import { randomId } from '#lib/random-id.ts';
+import type { EmbedConfig, EmbedError, FramePayloads } from '#sdk/protocol.ts';
+import { readConfig, readHostMessage, readInit, type HostMessage } from './host-messages.ts';
+import type { ProblemCode } from './problems.ts';
 
 export const protocolVersions = [1] as const;
 /** Between two hellos (ms). */

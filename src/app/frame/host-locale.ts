@@ -1,7 +1,7 @@
-import type { Locale } from '../../sdk/protocol';
-import { setHour12, setTimeZone } from '../../text/locale';
-import { preferredLanguage } from '../i18n/language';
-import { showLanguage } from '../i18n/start';
+import type { Locale } from '#sdk/protocol.ts';
+import { setHour12, setTimeZone } from '#text/locale.ts';
+import { preferredLanguage } from '#app/i18n/language.ts';
+import { showLanguage } from '#app/i18n/start.ts';
 
 let last: Promise<unknown> = Promise.resolve();
 

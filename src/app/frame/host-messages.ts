@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { scopes } from '../../domain/session/access/scopes';
-import type { EmbedConfig, HostPayloads, Message } from '../../sdk/protocol';
-import { isTimeZone } from '../../text/locale';
+import { scopes } from '#domain/session/access/scopes.ts';
+import type { EmbedConfig, HostPayloads, Message } from '#sdk/protocol.ts';
+import { isTimeZone } from '#text/locale.ts';
 
 /** As JSON in UTF-8. */
 const maxBytes = 64 * 1024;

@@ -1,6 +1,6 @@
-import { randomId } from '../../lib/random-id';
-import type { HostQuestion } from '../../state/frame';
-import type { Send } from './host-link';
+import { randomId } from '#lib/random-id.ts';
+import type { HostQuestion } from '#state/frame.ts';
+import type { Send } from './host-link.ts';
 
 /** Confirmations that are open in the host's page. Each can be answered once. */
 export class HostQuestions {

@@ -1,7 +1,7 @@
-import type { DurationMs } from '../../domain/base/time';
-import { workInProgress } from '../../state/actions/work-in-progress';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { reloadWithInput } from '../../state/stored/kept-input';
+import type { DurationMs } from '#domain/base/time.ts';
+import { workInProgress } from '#state/actions/work-in-progress.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { reloadWithInput } from '#state/stored/kept-input.ts';
 
 const checkInterval: DurationMs = 1000;
 /** A cache that keeps serving the old page must not cause a loop of reloads (ms). */

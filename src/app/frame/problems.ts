@@ -1,8 +1,8 @@
-import type { EmbedError, ErrorCode } from '../../sdk/protocol';
-import { literal } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { minWidth } from './frame-layout';
+import type { EmbedError, ErrorCode } from '#sdk/protocol.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { minWidth } from './frame-layout.ts';
 
 /** The others are for when this code does not run. */
 export type ProblemCode = Exclude<ErrorCode, 'bad-src' | 'no-hello' | 'sandboxed'>;

@@ -1,10 +1,10 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { useTenant } from '../../state/sign-in/use-tenant';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { crumbsOf, useRouteInfo } from '../shell/route-info';
-import { useScreens } from '../shell/use-screens';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { crumbsOf, useRouteInfo } from '#app/shell/route-info.ts';
+import { useScreens } from '#app/shell/use-screens.ts';
 
 /** Calls back with the address and the title of each page. The title leaves out the cluster, which the host knows. */
 export function RouteReporter({ onPage }: { readonly onPage: (href: string, title: string) => void }) {

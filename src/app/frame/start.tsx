@@ -1,23 +1,23 @@
-import { err, ok, type Result } from '../../lib/result';
-import { confineStorage } from '../../lib/storage';
-import type { EmbedConfig } from '../../sdk/protocol';
-import { engineHome } from '../../state/engine/engine-home';
-import type { Flows } from '../../state/flows';
-import { readFrameOrigins } from '../../state/frame-origins';
-import type { TokenSignIn } from '../../state/sign-in/token-sign-in';
-import { embedMessages } from '../../text/catalogues/embed-messages';
-import { setMessageContext } from '../../ui/translate';
-import { preferredLanguage } from '../i18n/language';
-import { addMessages, showLanguage, startI18n } from '../i18n/start';
-import { focusEdge, reportFocusExit, reportHeight, watchWidth } from './frame-layout';
-import { pageInHost } from './frame-routes';
-import { FrameSession, type SessionMessage } from './frame-session';
-import { statusReporter } from './frame-status';
-import { FrameView } from './frame-view';
-import { HostLink, protocolVersions, type Send } from './host-link';
-import { applyHostLocale } from './host-locale';
-import { applyHostTheme } from './host-theme';
-import type { ProblemCode } from './problems';
+import { err, ok, type Result } from '#lib/result.ts';
+import { confineStorage } from '#lib/storage.ts';
+import type { EmbedConfig } from '#sdk/protocol.ts';
+import { engineHome } from '#state/engine/engine-home.ts';
+import type { Flows } from '#state/flows.tsx';
+import { readFrameOrigins } from '#state/frame-origins.ts';
+import type { TokenSignIn } from '#state/sign-in/token-sign-in.ts';
+import { embedMessages } from '#text/catalogues/embed-messages.ts';
+import { setMessageContext } from '#ui/translate.ts';
+import { preferredLanguage } from '#app/i18n/language.ts';
+import { addMessages, showLanguage, startI18n } from '#app/i18n/start.ts';
+import { focusEdge, reportFocusExit, reportHeight, watchWidth } from './frame-layout.ts';
+import { pageInHost } from './frame-routes.ts';
+import { FrameSession, type SessionMessage } from './frame-session.tsx';
+import { statusReporter } from './frame-status.ts';
+import { FrameView } from './frame-view.tsx';
+import { HostLink, protocolVersions, type Send } from './host-link.ts';
+import { applyHostLocale } from './host-locale.ts';
+import { applyHostTheme } from './host-theme.ts';
+import type { ProblemCode } from './problems.ts';
 
 declare const __BUILD__: string;
 
@@ -116,13 +116,13 @@ async function loadEngine(
   const code = loadCode(scopes.every((scope) => scope === 'read'));
   try {
     if (engineHome() === 'service') {
-      const [{ flows }, { serviceTokenSignIn }] = await Promise.all([code, import('../service/token-sign-in')]);
+      const [{ flows }, { serviceTokenSignIn }] = await Promise.all([code, import('#app/service/token-sign-in.ts')]);
       setMessageContext('service');
       return ok({ signIn: serviceTokenSignIn(__BUILD__), flows });
     }
     const [{ engineUrl, flows }, { workerTokenSignIn }] = await Promise.all([
       code,
-      import('../../state/sign-in/worker-token-sign-in'),
+      import('#state/sign-in/worker-token-sign-in.ts'),
     ]);
     const signIn = await workerTokenSignIn(engineUrl, __BUILD__, servers);
     if (signIn.ok) return ok({ signIn: signIn.value, flows });

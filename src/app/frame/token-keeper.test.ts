@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { err, ok, type Result } from '../../lib/result';
-import type { TokenRefusal } from '../../state/sign-in/token-sign-in';
-import { TokenKeeper, type TokenState } from './token-keeper';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { TokenRefusal } from '#state/sign-in/token-sign-in.ts';
+import { TokenKeeper, type TokenState } from './token-keeper.ts';
 
 const [second, minute] = [1000, 60_000];
 

@@ -1,7 +1,7 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { Token, TokenError, TokenRequest } from '../../sdk/protocol';
-import type { TokenRefusal, TokenSignIn } from '../../state/sign-in/token-sign-in';
-import type { ProblemCode } from './problems';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Token, TokenError, TokenRequest } from '#sdk/protocol.ts';
+import type { TokenRefusal, TokenSignIn } from '#state/sign-in/token-sign-in.ts';
+import type { ProblemCode } from './problems.ts';
 
 /** How long a host may take to hand over a token (ms). */
 const patience: DurationMs = 10_000;

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { preferences } from '../../lib/storage';
-import { preferredLanguage, rememberLanguage } from './language';
+import { preferences } from '#lib/storage.ts';
+import { preferredLanguage, rememberLanguage } from './language.ts';
 
 afterEach(() => preferences.remove('conclave.language'));
 

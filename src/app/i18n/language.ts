@@ -1,5 +1,5 @@
-import { preferences } from '../../lib/storage';
-import { languages, type Language } from '../../text/locale';
+import { preferences } from '#lib/storage.ts';
+import { languages, type Language } from '#text/locale.ts';
 
 const storageKey = 'conclave.language';
 

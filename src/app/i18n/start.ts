@@ -1,12 +1,12 @@
 import i18next from 'i18next';
-import { firstMessages } from '../../text/catalogues/first-messages';
-import { setLocale, type Language } from '../../text/locale';
+import { firstMessages } from '#text/catalogues/first-messages.ts';
+import { setLocale, type Language } from '#text/locale.ts';
 
 type Namespaces = Readonly<Record<string, object>>;
 
 const loaders: Readonly<Record<Language, () => Promise<Namespaces>>> = {
   en: () => Promise.resolve(firstMessages),
-  'zh-CN': async () => (await import('../../text/catalogues/chinese')).chinese,
+  'zh-CN': async () => (await import('#text/catalogues/chinese.ts')).chinese,
 };
 
 /** Starts in English, whose first messages are part of the page and so cannot fail to load. */
@@ -38,17 +38,17 @@ export async function showLanguage(language: Language): Promise<boolean> {
 
 /** Loads the English messages of the pages. Awaited before the first page renders. */
 export async function loadPageMessages(): Promise<void> {
-  addMessages('en', (await import('../../text/catalogues/page-messages')).pageMessages);
+  addMessages('en', (await import('#text/catalogues/page-messages.ts')).pageMessages);
 }
 
 /** Loads the English messages of the wizards. Awaited before the first wizard renders. */
 export async function loadWizardMessages(): Promise<void> {
-  addMessages('en', (await import('../../text/catalogues/wizard-messages')).wizardMessages);
+  addMessages('en', (await import('#text/catalogues/wizard-messages.ts')).wizardMessages);
 }
 
 /** Loads the English messages of the NATS Streaming page. */
 export async function loadStreamingMessages(): Promise<void> {
-  addMessages('en', (await import('../../text/catalogues/streaming-messages')).streamingMessages);
+  addMessages('en', (await import('#text/catalogues/streaming-messages.ts')).streamingMessages);
 }
 
 export function addMessages(language: Language, namespaces: Namespaces): void {

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import { phaseOfRun } from '../../domain/runs/run';
-import { useRuns } from '../../state/actions/use-runs';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { lazyComponent } from '../../ui/lazy-component';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { loadPageMessages } from '../i18n/start';
+import { phaseOfRun } from '#domain/runs/run.ts';
+import { useRuns } from '#state/actions/use-runs.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { lazyComponent } from '#ui/lazy-component.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { loadPageMessages } from '#app/i18n/start.ts';
 
 const RunsDialog = lazyComponent(
-  async () => (await Promise.all([import('./runs-dialog'), loadPageMessages()]))[0].RunsDialog,
+  async () => (await Promise.all([import('./runs-dialog.tsx'), loadPageMessages()]))[0].RunsDialog,
 );
 
 /** Shown on every screen while there is long-running work, whoever has started it. */

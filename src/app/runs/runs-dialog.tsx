@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import { phaseOfRun, type Run } from '../../domain/runs/run';
-import { useFlows } from '../../state/flows';
-import { Dialog } from '../../ui/dialog';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { RunItem } from './run-item';
+import { phaseOfRun, type Run } from '#domain/runs/run.ts';
+import { useFlows } from '#state/flows.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { RunItem } from './run-item.tsx';
 
 interface RunsDialogProps {
   readonly runs: readonly Run[];

@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { useEngineState } from '../../state/engine/use-engine-state';
-import { formatDuration } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { Banner } from '../shell/banner';
-import { NewVersionBanner } from '../shell/new-version-banner';
-import { useDataAge } from '../shell/use-data-age';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Banner } from '#app/shell/banner.tsx';
+import { NewVersionBanner } from '#app/shell/new-version-banner.tsx';
+import { useDataAge } from '#app/shell/use-data-age.ts';
 
 /** A smaller difference between the clocks is corrected without mention (ms). */
 const maxUnmentionedOffset: DurationMs = 5000;

@@ -1,20 +1,20 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { ConnectFrame } from '../../pages/connect/connect-frame';
-import { ProblemNotice } from '../../pages/connect/problem-notice';
-import type { EngineState } from '../../state/engine/engine-client';
-import { useEngineState, useStatus } from '../../state/engine/use-engine-state';
-import { useContextLabel } from '../../state/service/served-cluster';
-import { useAccessDenial, useIsClusterGone, type AccessDenial } from '../../state/sign-in/service-access';
-import { reloadWithInput } from '../../state/stored/kept-input';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { UpgradeNotice } from '../../widgets/upgrade-notice';
-import { ClusterGone } from '../clusters/cluster-gone';
-import { LazyClusterLinks } from '../clusters/lazy-parts';
-import { LanguageSwitch } from '../shell/language-switch';
-import { Brand } from '../shell/logo';
-import { SignIn } from './sign-in';
+import { ConnectFrame } from '#pages/connect/connect-frame.tsx';
+import { ProblemNotice } from '#pages/connect/problem-notice.tsx';
+import type { EngineState } from '#state/engine/engine-client.ts';
+import { useEngineState, useStatus } from '#state/engine/use-engine-state.ts';
+import { useContextLabel } from '#state/service/served-cluster.ts';
+import { useAccessDenial, useIsClusterGone, type AccessDenial } from '#state/sign-in/service-access.ts';
+import { reloadWithInput } from '#state/stored/kept-input.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { UpgradeNotice } from '#widgets/upgrade-notice.tsx';
+import { ClusterGone } from '#app/clusters/cluster-gone.tsx';
+import { LazyClusterLinks } from '#app/clusters/lazy-parts.tsx';
+import { LanguageSwitch } from '#app/shell/language-switch.tsx';
+import { Brand } from '#app/shell/logo.tsx';
+import { SignIn } from './sign-in.tsx';
 
 type Obstacle = AccessDenial | 'clusterGone' | 'wrongBuild' | 'lost' | 'notConnected';
 

@@ -1,9 +1,9 @@
 import { LogOut } from 'lucide-react';
 import { useState } from 'react';
-import { confirmInterrupt } from '../../state/actions/work-in-progress';
-import { signOutOfService } from '../../state/sign-in/service-access';
-import { Button, IconButton } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { confirmInterrupt } from '#state/actions/work-in-progress.ts';
+import { signOutOfService } from '#state/sign-in/service-access.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Signs this browser out. The service stays connected to the cluster. */
 export function ServiceSignOut({ isLabelled = false }: { readonly isLabelled?: boolean }) {

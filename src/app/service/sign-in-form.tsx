@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState, type SubmitEvent } from 'react';
-import { signInToService, type SignInFault } from '../../state/sign-in/service-access';
-import { Button } from '../../ui/button';
-import { TextField } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import { signInToService, type SignInFault } from '#state/sign-in/service-access.ts';
+import { Button } from '#ui/button.tsx';
+import { TextField } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface SignInFormProps {
   readonly method: 'password' | 'token';

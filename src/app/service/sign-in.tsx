@@ -1,15 +1,15 @@
 import { useState, type ReactNode } from 'react';
-import { oidcPaths } from '../../domain/session/access/sign-in';
-import type { AccessDenial } from '../../state/sign-in/service-access';
-import { useSignInOffer, type SignInOffer } from '../../state/sign-in/sign-in-offer';
-import { literal } from '../../text/literal';
-import { Button, ButtonLink } from '../../ui/button';
-import { CodeBlock } from '../../ui/code-block';
-import { Notice } from '../../ui/notice';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { ServiceSignOut } from './service-sign-out';
-import { SignInForm } from './sign-in-form';
+import { oidcPaths } from '#domain/session/access/sign-in.ts';
+import type { AccessDenial } from '#state/sign-in/service-access.ts';
+import { useSignInOffer, type SignInOffer } from '#state/sign-in/sign-in-offer.ts';
+import { literal } from '#text/literal.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ServiceSignOut } from './service-sign-out.tsx';
+import { SignInForm } from './sign-in-form.tsx';
 
 type PersonDenial = Exclude<AccessDenial, 'revoked'>;
 

@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
-import { EngineClient } from '../../state/engine/engine-client';
-import { serviceSpawner, type ServiceAccess } from '../../state/engine/service-port';
-import { servedCluster } from '../../state/service/served-cluster';
-import { cookieAccess } from '../../state/sign-in/cookie-access';
-import { accessDenial, clusterGone, signInWithCode } from '../../state/sign-in/service-access';
-import { literal } from '../../text/literal';
-import { setPageSubject } from '../../ui/page-subject';
-import { setMessageContext } from '../../ui/translate';
-import { setClockOffset } from '../../ui/use-now';
-import { watchForCode } from './one-time-address';
-import { ServiceScreen } from './service-screen';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { serviceSpawner, type ServiceAccess } from '#state/engine/service-port.ts';
+import { servedCluster } from '#state/service/served-cluster.ts';
+import { cookieAccess } from '#state/sign-in/cookie-access.ts';
+import { accessDenial, clusterGone, signInWithCode } from '#state/sign-in/service-access.ts';
+import { literal } from '#text/literal.ts';
+import { setPageSubject } from '#ui/page-subject.ts';
+import { setMessageContext } from '#ui/translate.ts';
+import { setClockOffset } from '#ui/use-now.ts';
+import { watchForCode } from './one-time-address.ts';
+import { ServiceScreen } from './service-screen.tsx';
 
 /**
  * Sets the page up for the service that served it. Returns the screen that is shown until there is a cluster to show.

@@ -1,6 +1,6 @@
-import { FrameAccess } from '../../state/sign-in/frame-access';
-import type { TokenRefusal, TokenSignIn } from '../../state/sign-in/token-sign-in';
-import { joinService } from './start';
+import { FrameAccess } from '#state/sign-in/frame-access.ts';
+import type { TokenRefusal, TokenSignIn } from '#state/sign-in/token-sign-in.ts';
+import { joinService } from './start.tsx';
 
 /** Joins the service's session as a frame. No socket opens before the first token. */
 export function serviceTokenSignIn(build: string): TokenSignIn {

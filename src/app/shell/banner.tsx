@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { Mark } from '../../ui/mark';
-import type { Tone } from '../../ui/tone';
+import { Mark } from '#ui/mark.tsx';
+import type { Tone } from '#ui/tone.ts';
 
 interface BannerProps {
   readonly tone: Tone;

@@ -1,22 +1,22 @@
 import type { ReactNode } from 'react';
-import { mayHideAudit } from '../../domain/session/installation/config';
-import { useEngine } from '../../state/engine/engine-context';
-import { useEngineState } from '../../state/engine/use-engine-state';
-import { useDocumentFlows } from '../../state/flows';
-import { installationSettings, useInstallation } from '../../state/installation';
-import { useIsFramedByStranger } from '../../state/sign-in/use-person';
-import { formatAge } from '../../text/format';
-import { joinSentences } from '../../text/locale';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { ServiceBanners } from '../service/service-banners';
-import { Banner } from './banner';
-import { ConfigBanner } from './config-banner';
-import { EchoBanner } from './echo-banner';
-import { NewVersionBanner } from './new-version-banner';
-import { SizeBanner } from './size-banner';
-import { useDataAge } from './use-data-age';
+import { mayHideAudit } from '#domain/session/installation/config.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
+import { useDocumentFlows } from '#state/flows.tsx';
+import { installationSettings, useInstallation } from '#state/installation.ts';
+import { useIsFramedByStranger } from '#state/sign-in/use-person.ts';
+import { formatAge } from '#text/format.ts';
+import { joinSentences } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ServiceBanners } from '#app/service/service-banners.tsx';
+import { Banner } from './banner.tsx';
+import { ConfigBanner } from './config-banner.tsx';
+import { EchoBanner } from './echo-banner.tsx';
+import { NewVersionBanner } from './new-version-banner.tsx';
+import { SizeBanner } from './size-banner.tsx';
+import { useDataAge } from './use-data-age.ts';
 
 /** Shows when and why the displayed data is stale. `controls` is off on a wall display, which has no input. */
 export function Banners({ controls }: { readonly controls: boolean }) {

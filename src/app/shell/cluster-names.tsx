@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import type { AccountModel, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { NameScope, type NameReaders } from '../../ui/names/name-scope';
-import { OneAccountContext } from '../../widgets/one-account';
+import type { AccountModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { NameScope, type NameReaders } from '#ui/names/name-scope.tsx';
+import { OneAccountContext } from '#widgets/one-account.ts';
 
 const serverNames: NameReaders<ServerModel> = {
   server: ({ name }) => name,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { aConsumer, aStream } from '../../testing/incidents';
-import { concernOf } from './concern-of';
-import { parseRoute } from './route-info';
+import { aConsumer, aStream } from '#testing/incidents.ts';
+import { concernOf } from './concern-of.ts';
+import { parseRoute } from './route-info.ts';
 
 test.each([
   ['servers/n3', { kind: 'server', server: 'n3' }],

@@ -1,4 +1,4 @@
-import { bucketStream } from '../../domain/base/bucket-names';
+import { bucketStream } from '#domain/base/bucket-names.ts';
 import {
   accountId,
   consumerKey,
@@ -7,9 +7,9 @@ import {
   serverName,
   streamKey,
   streamName,
-} from '../../domain/base/ids';
-import type { Concern } from '../../domain/cluster/diagnosis/concern';
-import type { RouteInfo } from './route-info';
+} from '#domain/base/ids.ts';
+import type { Concern } from '#domain/cluster/diagnosis/concern.ts';
+import type { RouteInfo } from './route-info.ts';
 
 const forms: readonly RouteInfo['part'][] = ['edit', 'create', 'publish', 'fetch'];
 

@@ -1,10 +1,10 @@
-import { faultsThatMayHideAudit } from '../../domain/session/installation/config';
-import type { ConfigFault } from '../../domain/session/installation/config-fault';
-import { useInstallation } from '../../state/installation';
-import { literal } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Banner } from './banner';
+import { faultsThatMayHideAudit } from '#domain/session/installation/config.ts';
+import type { ConfigFault } from '#domain/session/installation/config-fault.ts';
+import { useInstallation } from '#state/installation.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Banner } from './banner.tsx';
 
 /** Maximum number of errors shown at once. The rest appear once these are fixed and the file is read again. */
 const maxFaultsShown = 3;

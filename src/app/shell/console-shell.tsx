@@ -1,24 +1,24 @@
 import { lazy, Suspense, useCallback, useRef, useState } from 'react';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useStreamingLookout } from '../../state/stored/streaming-systems';
-import { useTranslation } from '../../ui/translate';
-import { loadPageMessages } from '../i18n/start';
-import { Banners } from './banners';
-import { Content } from './content';
-import { ErrorBoundary } from './error-boundary';
-import { BottomBar, Sidebar } from './navigation';
-import { PhoneMenu } from './phone-menu';
-import { useRouteInfo } from './route-info';
-import { useShortcuts } from './shortcuts';
-import { useRouteAnnouncer, useTabStatus } from './tab-status';
-import { TopBar } from './top-bar';
-import { useScreens } from './use-screens';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useStreamingLookout } from '#state/stored/streaming-systems.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { loadPageMessages } from '#app/i18n/start.ts';
+import { Banners } from './banners.tsx';
+import { Content } from './content.tsx';
+import { ErrorBoundary } from './error-boundary.tsx';
+import { BottomBar, Sidebar } from './navigation.tsx';
+import { PhoneMenu } from './phone-menu.tsx';
+import { useRouteInfo } from './route-info.ts';
+import { useShortcuts } from './shortcuts.ts';
+import { useRouteAnnouncer, useTabStatus } from './tab-status.ts';
+import { TopBar } from './top-bar.tsx';
+import { useScreens } from './use-screens.ts';
 
 const withMessages = async <Code,>(code: Promise<Code>) => (await Promise.all([code, loadPageMessages()]))[0];
 
-const Palette = lazy(async () => ({ default: (await withMessages(import('./palette'))).Palette }));
-const SavedViews = lazy(async () => ({ default: (await withMessages(import('./saved-views-dialog'))).SavedViews }));
-const ShortcutList = lazy(async () => ({ default: (await withMessages(import('./shortcut-list'))).ShortcutList }));
+const Palette = lazy(async () => ({ default: (await withMessages(import('./palette.tsx'))).Palette }));
+const SavedViews = lazy(async () => ({ default: (await withMessages(import('./saved-views-dialog.tsx'))).SavedViews }));
+const ShortcutList = lazy(async () => ({ default: (await withMessages(import('./shortcut-list.tsx'))).ShortcutList }));
 
 type Overlay = 'palette' | 'help' | 'menu' | 'views' | null;
 

@@ -1,19 +1,19 @@
 import { Outlet, useRouterState } from '@tanstack/react-router';
 import { Fragment, Suspense, useMemo } from 'react';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useFlows } from '../../state/flows';
-import { NextScreenNote } from '../../state/next-screen';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { TableOriginContext } from '../../ui/data-table/table-context';
-import { EmptyState } from '../../ui/empty-state';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { useHasOneAccount } from '../../widgets/one-account';
-import { ErrorBoundary } from './error-boundary';
-import { useRouteInfo } from './route-info';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useFlows } from '#state/flows.tsx';
+import { NextScreenNote } from '#state/next-screen.tsx';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { TableOriginContext } from '#ui/data-table/table-context.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useHasOneAccount } from '#widgets/one-account.ts';
+import { ErrorBoundary } from './error-boundary.tsx';
+import { useRouteInfo } from './route-info.ts';
 
 /** Renders the current screen once the model of the cluster in the URL is available. */
 export function Content() {

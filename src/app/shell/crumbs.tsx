@@ -1,13 +1,13 @@
 import { useSearch } from '@tanstack/react-router';
 import { clsx } from 'clsx';
 import { Fragment } from 'react';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useClusterLabel } from '../../state/service/served-cluster';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { useHasOneAccount } from '../../widgets/one-account';
-import { crumbsOf, useRouteInfo } from './route-info';
-import { useScreens } from './use-screens';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useClusterLabel } from '#state/service/served-cluster.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { useHasOneAccount } from '#widgets/one-account.ts';
+import { crumbsOf, useRouteInfo } from './route-info.ts';
+import { useScreens } from './use-screens.ts';
 
 /** The path to the current screen. */
 export function Crumbs() {

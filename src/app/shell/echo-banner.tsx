@@ -1,16 +1,16 @@
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import { raisedEchoLimit } from '../../domain/cluster/model/api-echo';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useEngine } from '../../state/engine/engine-context';
-import { useRows } from '../../state/engine/use-topic';
-import { useMay } from '../../state/sign-in/use-person';
-import { formatBytes, formatDuration } from '../../text/format';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { Banner } from './banner';
+import { streamPlace } from '#domain/base/ids.ts';
+import { raisedEchoLimit } from '#domain/cluster/model/api-echo.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { formatBytes, formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Banner } from './banner.tsx';
 
 /** Says how old the data is while a stream that stores API advisories holds the polls back, and lets them do more. */
 export function EchoBanner({ controls }: { readonly controls: boolean }) {

@@ -1,9 +1,9 @@
 import { Component, type ReactNode } from 'react';
-import { reloadWithInput } from '../../state/stored/kept-input';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import { reloadWithInput } from '#state/stored/kept-input.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface Props {
   /** The error is cleared when this value changes. */

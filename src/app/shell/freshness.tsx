@@ -1,10 +1,10 @@
-import { useStaleness, useStatus } from '../../state/engine/use-engine-state';
-import { useLastResponseAt } from '../../state/engine/use-last-response';
-import { formatAge } from '../../text/format';
-import { formatExact } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
+import { useStaleness, useStatus } from '#state/engine/use-engine-state.ts';
+import { useLastResponseAt } from '#state/engine/use-last-response.ts';
+import { formatAge } from '#text/format.ts';
+import { formatExact } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /** Shows the connection state and the age of the data. Never shows as live without a model of known age. */
 export function Freshness() {

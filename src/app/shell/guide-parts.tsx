@@ -1,9 +1,9 @@
-import { IncidentBanner } from '../../pages/overview/incidents/incident-banner';
-import { useCluster } from '../../state/cluster/use-rows';
-import { concernOf } from './concern-of';
-import { useRouteInfo } from './route-info';
+import { IncidentBanner } from '#pages/overview/incidents/incident-banner.tsx';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { concernOf } from './concern-of.ts';
+import { useRouteInfo } from './route-info.ts';
 
-export { IncidentGuide } from '../../pages/overview/incidents/incident-guide';
+export { IncidentGuide } from '#pages/overview/incidents/incident-guide.tsx';
 
 interface RouteBannerProps {
   readonly domain: string;

@@ -1,8 +1,8 @@
 import { Navigate } from '@tanstack/react-router';
 import type { PropsWithChildren } from 'react';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useSelected } from '../../state/engine/use-topic';
-import { useClusterKey } from '../../state/use-page-search';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { useSelected } from '#state/engine/use-topic.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
 
 /**
  * For the address of a stream that names no domain. If the stream exists in one domain, the address gets that domain. If it

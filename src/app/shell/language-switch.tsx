@@ -1,9 +1,9 @@
 import { Languages } from 'lucide-react';
 import { useState } from 'react';
-import { currentLanguage, languageName, languages, type Language } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { rememberLanguage } from '../i18n/language';
-import { showLanguage } from '../i18n/start';
+import { currentLanguage, languageName, languages, type Language } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { rememberLanguage } from '#app/i18n/language.ts';
+import { showLanguage } from '#app/i18n/start.ts';
 
 /** Chooses the language of the interface. Each language is listed under its own name. */
 export function LanguageSwitch() {

@@ -1,8 +1,8 @@
-import type { InterruptPrompt } from '../../state/actions/work-in-progress';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { useTranslation } from '../../ui/translate';
+import type { InterruptPrompt } from '#state/actions/work-in-progress.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Lists the tasks that would be interrupted and what happens to each. */
 export function LeavingDialog({ works, answer }: InterruptPrompt) {

@@ -2,10 +2,10 @@
 import { act, cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { createStore } from 'zustand';
-import { workInProgress } from '../../state/actions/work-in-progress';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { LeaveGuard } from './leave-guard';
+import { workInProgress } from '#state/actions/work-in-progress.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { LeaveGuard } from './leave-guard.tsx';
 
 afterEach(cleanup);
 

@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
-import { isBulk, isHandover, isJob, nameOfTask, phaseOfRun } from '../../domain/runs/run';
-import { useRuns } from '../../state/actions/use-runs';
-import { beginWork, useWorkInProgress, workInProgress } from '../../state/actions/work-in-progress';
-import { useEngine } from '../../state/engine/engine-context';
-import { useEngineState } from '../../state/engine/use-engine-state';
-import { LeavingDialog } from './leave-confirmation-dialog';
+import { isBulk, isHandover, isJob, nameOfTask, phaseOfRun } from '#domain/runs/run.ts';
+import { useRuns } from '#state/actions/use-runs.ts';
+import { beginWork, useWorkInProgress, workInProgress } from '#state/actions/work-in-progress.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
+import { LeavingDialog } from './leave-confirmation-dialog.tsx';
 
 function ask(event: BeforeUnloadEvent): void {
   if (workInProgress.getState().works.length > 0) event.preventDefault();

@@ -1,4 +1,4 @@
-import { useTranslation } from '../../ui/translate';
+import { useTranslation } from '#ui/translate.ts';
 
 /** A ring of peers around a leader. */
 function Logo() {

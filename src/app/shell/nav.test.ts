@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { navItems, phoneTabsOf } from './nav';
+import { navItems, phoneTabsOf } from './nav.ts';
 
 test('a phone has four tabs, and none for a screen that is not offered', () => {
   const tabs = (offered: typeof navItems) => phoneTabsOf(offered).map(({ screen }) => screen);

@@ -18,9 +18,9 @@ import {
   Waypoints,
   type LucideIcon,
 } from 'lucide-react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
 
 export type Screen =
   | 'overview'

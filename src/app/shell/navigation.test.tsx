@@ -2,12 +2,12 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { cleanup, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { loadEnglishMessages } from '../../testing/messages';
-import { navGroups, navItems } from './nav';
-import { NavList } from './navigation';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { navGroups, navItems } from './nav.ts';
+import { NavList } from './navigation.tsx';
 
 // The router scrolls to the top, which jsdom cannot do.
 vi.stubGlobal('scrollTo', () => undefined);

@@ -1,22 +1,22 @@
 import { clsx } from 'clsx';
 import { Menu } from 'lucide-react';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useContextLabel } from '../../state/service/served-cluster';
-import { useChosenRange } from '../../state/use-time-range';
-import { formatCount } from '../../text/format';
-import { paths, withRange } from '../../text/paths';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { LazyClusterSwitch } from '../clusters/lazy-parts';
-import { Brand } from './logo';
-import type { NavItem } from './nav';
-import { useRouteInfo, type ScreenName } from './route-info';
-import { SessionPanel } from './session-panel';
-import { useScreens } from './use-screens';
-import { useWorstState } from './use-worst-state';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useContextLabel } from '#state/service/served-cluster.ts';
+import { useChosenRange } from '#state/use-time-range.ts';
+import { formatCount } from '#text/format.ts';
+import { paths, withRange } from '#text/paths.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { LazyClusterSwitch } from '#app/clusters/lazy-parts.tsx';
+import { Brand } from './logo.tsx';
+import type { NavItem } from './nav.ts';
+import { useRouteInfo, type ScreenName } from './route-info.ts';
+import { SessionPanel } from './session-panel.tsx';
+import { useScreens } from './use-screens.ts';
+import { useWorstState } from './use-worst-state.ts';
 
 /** Side navigation for wide screens. In a low window, everything below the brand scrolls. */
 export function Sidebar({ cluster }: { readonly cluster: string }) {

@@ -1,7 +1,7 @@
-import { reloadWithInput } from '../../state/stored/kept-input';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { Banner } from './banner';
+import { reloadWithInput } from '#state/stored/kept-input.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Banner } from './banner.tsx';
 
 /** Shown while the page and the engine are from different builds. */
 export function NewVersionBanner() {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { consumerName, streamName } from '../../domain/base/ids';
-import { finish } from '../../lib/steps';
-import { candidatesFor } from './palette-consumers';
+import { consumerName, streamName } from '#domain/base/ids.ts';
+import { finish } from '#lib/steps.ts';
+import { candidatesFor } from './palette-consumers.ts';
 
 const rows = Array.from({ length: 1000 }, (_, index) => ({
   name: consumerName(`Device-${999 - index}`),

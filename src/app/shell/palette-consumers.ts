@@ -1,8 +1,8 @@
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { compareNames } from '../../lib/compare-names';
-import { firstInSteps, mapInSteps, type Steps } from '../../lib/steps';
-import { matcherOf } from '../../lib/typed-text';
-import { wordsOf } from './palette-search';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { firstInSteps, mapInSteps, type Steps } from '#lib/steps.ts';
+import { matcherOf } from '#lib/typed-text.ts';
+import { wordsOf } from './palette-search.ts';
 
 /** Up to this many consumers, the palette has an entry for each. */
 export const maxPaletteConsumers = 200;

@@ -1,15 +1,15 @@
-import { bucketOf, type BucketKind } from '../../domain/base/bucket-names';
-import { streamPlace } from '../../domain/base/ids';
-import type { AccountModel, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { conditionOf } from '../../domain/cluster/model/health';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import type { SubjectRoute } from '../../domain/config/stream/subject-route';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { paths } from '../../text/paths';
-import type { Translate } from '../../text/translator';
-import type { OfferedScreens } from './use-screens';
+import { bucketOf, type BucketKind } from '#domain/base/bucket-names.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { AccountModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf } from '#domain/cluster/model/health.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import type { SubjectRoute } from '#domain/config/stream/subject-route.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import type { Translate } from '#text/translator.ts';
+import type { OfferedScreens } from './use-screens.ts';
 
 export interface PaletteEntry {
   readonly id: string;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { PaletteEntry } from './palette-entries';
-import { searchPalette } from './palette-search';
+import type { PaletteEntry } from './palette-entries.ts';
+import { searchPalette } from './palette-search.ts';
 
 const entry = (text: string, within = 'APP'): PaletteEntry => ({
   id: text,

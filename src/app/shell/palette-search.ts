@@ -1,5 +1,5 @@
-import { matcherOf } from '../../lib/typed-text';
-import type { PaletteAction, PaletteEntry } from './palette-entries';
+import { matcherOf } from '#lib/typed-text.ts';
+import type { PaletteAction, PaletteEntry } from './palette-entries.ts';
 
 export interface PaletteIndex {
   readonly entries: readonly PaletteEntry[];

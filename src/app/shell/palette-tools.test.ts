@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { subjectTools } from '../../state/live-subjects/use-tools';
-import { englishTranslator } from '../../testing/messages';
-import { searchPalette } from './palette-search';
-import { subjectToolEntries, toolEntries } from './palette-tools';
+import { subjectTools } from '#state/live-subjects/use-tools.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { searchPalette } from './palette-search.ts';
+import { subjectToolEntries, toolEntries } from './palette-tools.ts';
 
 const t = await englishTranslator();
 

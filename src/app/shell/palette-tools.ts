@@ -1,11 +1,11 @@
-import { isSubject } from '../../domain/base/subjects';
-import { looksLikeSubject } from '../../domain/config/stream/subject-route';
-import { toolsFor, type SubjectTool } from '../../state/live-subjects/use-tools';
-import { fullName } from '../../text/name-label';
-import { paths } from '../../text/paths';
-import type { Translate } from '../../text/translator';
-import type { PaletteEntry } from './palette-entries';
-import { wordsOf } from './palette-search';
+import { isSubject } from '#domain/base/subjects.ts';
+import { looksLikeSubject } from '#domain/config/stream/subject-route.ts';
+import { toolsFor, type SubjectTool } from '#state/live-subjects/use-tools.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import type { Translate } from '#text/translator.ts';
+import type { PaletteEntry } from './palette-entries.ts';
+import { wordsOf } from './palette-search.ts';
 
 /** Watching, requesting and tracing, without a subject yet. */
 export function toolEntries(t: Translate, cluster: string, tools: readonly SubjectTool[]): readonly PaletteEntry[] {

@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import { useId, useMemo, useState, type KeyboardEvent } from 'react';
-import { leaveFor } from '../../state/actions/work-in-progress';
-import { joinSentences } from '../../text/locale';
-import { Dialog } from '../../ui/dialog';
-import { Kbd } from '../../ui/kbd';
-import { useTranslation } from '../../ui/translate';
-import type { PaletteEntry } from './palette-entries';
-import { searchPalette } from './palette-search';
-import { usePaletteIndex } from './use-palette-index';
+import { leaveFor } from '#state/actions/work-in-progress.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Dialog } from '#ui/dialog.tsx';
+import { Kbd } from '#ui/kbd.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { PaletteEntry } from './palette-entries.ts';
+import { searchPalette } from './palette-search.ts';
+import { usePaletteIndex } from './use-palette-index.ts';
 
 const maxResults = 12;
 

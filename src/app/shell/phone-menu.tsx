@@ -1,9 +1,9 @@
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { useTranslation } from '../../ui/translate';
-import { NavList } from './navigation';
-import { SessionPanel } from './session-panel';
-import { useScreens } from './use-screens';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { NavList } from './navigation.tsx';
+import { SessionPanel } from './session-panel.tsx';
+import { useScreens } from './use-screens.ts';
 
 export interface PhoneMenuProps {
   readonly cluster: string;

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import { useClusterLabel } from '../../state/service/served-cluster';
-import { Name } from '../../widgets/name';
-import { Banners } from './banners';
-import { Content } from './content';
-import { Freshness } from './freshness';
-import { RespondingServers } from './responding-servers';
-import { useTabStatus } from './tab-status';
+import { useClusterLabel } from '#state/service/served-cluster.ts';
+import { Name } from '#widgets/name.tsx';
+import { Banners } from './banners.tsx';
+import { Content } from './content.tsx';
+import { Freshness } from './freshness.tsx';
+import { RespondingServers } from './responding-servers.tsx';
+import { useTabStatus } from './tab-status.ts';
 
 /** A shell for the same screens without navigation or controls. */
 export function PlainShell({

@@ -1,16 +1,16 @@
-import type { RoundModel } from '../../domain/cluster/model/cluster-model';
-import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
-import type { Undecodable } from '../../domain/replies/observation';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { formatCount } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { Chip } from '../../ui/chip';
-import { Tooltip } from '../../ui/tooltip';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { recentUndecodable } from './undecodable-replies';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import type { Undecodable } from '#domain/replies/observation.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { formatCount } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { Chip } from '#ui/chip.tsx';
+import { Tooltip } from '#ui/tooltip.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { recentUndecodable } from './undecodable-replies.ts';
 
 /** Maximum number of undecodable responses listed in detail. */
 const maxUndecodableShown = 3;

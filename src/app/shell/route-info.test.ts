@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { crumbsOf, parseRoute } from './route-info';
+import { crumbsOf, parseRoute } from './route-info.ts';
 
 const crumbs = (path: string) =>
   crumbsOf(parseRoute(path), (screen) => screen).map(({ text, href }) => `${text} ${href ?? ''}`.trim());

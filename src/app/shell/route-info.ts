@@ -1,8 +1,8 @@
 import { useLocation } from '@tanstack/react-router';
-import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/base/ids';
-import { paths } from '../../text/paths';
-import type { NameKind } from '../../ui/names/name-scope';
-import { navItems, type Screen } from './nav';
+import { accountId, consumerName, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import { paths } from '#text/paths.ts';
+import type { NameKind } from '#ui/names/name-scope.tsx';
+import { navItems, type Screen } from './nav.ts';
 
 /** The parts of the current route that the shell needs. */
 export interface RouteInfo {

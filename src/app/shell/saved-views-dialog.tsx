@@ -1,11 +1,11 @@
 import { Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState, type SyntheticEvent } from 'react';
-import { maxSavedViews, maxViewName, placeOf, useSavedViews, viewHref } from '../../state/stored/saved-views';
-import { literal } from '../../text/literal';
-import { Button, IconButton } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
+import { maxSavedViews, maxViewName, placeOf, useSavedViews, viewHref } from '#state/stored/saved-views.ts';
+import { literal } from '#text/literal.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Lists the saved views, and saves the current page as one. */
 export function SavedViews({ cluster, onClose }: { readonly cluster: string; readonly onClose: () => void }) {

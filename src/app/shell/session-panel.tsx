@@ -1,21 +1,21 @@
 import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useEngine } from '../../state/engine/engine-context';
-import { useStatus } from '../../state/engine/use-engine-state';
-import { useConnect } from '../../state/sign-in/use-connect';
-import { useMissingRole, usePerson } from '../../state/sign-in/use-person';
-import { useHasProvider, useTenant } from '../../state/sign-in/use-tenant';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { IconButton } from '../../ui/button';
-import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { ServiceSignOut } from '../service/service-sign-out';
-import { Freshness } from './freshness';
-import { LanguageSwitch } from './language-switch';
-import { useTheme } from './theme';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { useConnect } from '#state/sign-in/use-connect.ts';
+import { useMissingRole, usePerson } from '#state/sign-in/use-person.ts';
+import { useHasProvider, useTenant } from '#state/sign-in/use-tenant.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { IconButton } from '#ui/button.tsx';
+import { Message } from '#ui/message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { ServiceSignOut } from '#app/service/service-sign-out.tsx';
+import { Freshness } from './freshness.tsx';
+import { LanguageSwitch } from './language-switch.tsx';
+import { useTheme } from './theme.ts';
 
 /** Shows data freshness, the signed-in user and the connected server, with theme and sign-out buttons. */
 export function SessionPanel({ className }: { readonly className?: string }) {

@@ -1,8 +1,8 @@
-import { withLabel } from '../../text/locale';
-import { Dialog } from '../../ui/dialog';
-import { Kbd } from '../../ui/kbd';
-import { useTranslation } from '../../ui/translate';
-import { useScreens } from './use-screens';
+import { withLabel } from '#text/locale.ts';
+import { Dialog } from '#ui/dialog.tsx';
+import { Kbd } from '#ui/kbd.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useScreens } from './use-screens.ts';
 
 /** Lists the keyboard shortcuts. */
 export function ShortcutList({ onClose }: { readonly onClose: () => void }) {

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, renderHook } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { destinations } from './nav';
-import { useShortcuts } from './shortcuts';
+import { destinations } from './nav.ts';
+import { useShortcuts } from './shortcuts.ts';
 
 const onPalette = vi.fn<() => void>();
 const onHelp = vi.fn<() => void>();

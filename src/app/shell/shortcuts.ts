@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { isTyping } from '../../ui/keys';
-import type { Destination } from './nav';
+import { isTyping } from '#ui/keys.ts';
+import type { Destination } from './nav.ts';
 
 export interface ShortcutActions {
   readonly cluster: string;

@@ -2,10 +2,10 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { loadEnglishMessages } from '../../testing/messages';
-import { Banners } from './banners';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { Banners } from './banners.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

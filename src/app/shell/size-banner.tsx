@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { useCluster } from '../../state/cluster/use-rows';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { Banner } from './banner';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Banner } from './banner.tsx';
 
 /**
  * The model keeps up with clusters up to this size. Larger ones are not truncated, because an ignored server would

@@ -1,16 +1,16 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { useContextLabel } from '../../state/service/served-cluster';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { isByKey } from '../../ui/keep-focus';
-import { offerFocus } from '../../ui/offer-focus';
-import { useTranslation } from '../../ui/translate';
-import { useHasOneAccount } from '../../widgets/one-account';
-import { crumbsOf, useRouteInfo } from './route-info';
-import { useScreens } from './use-screens';
-import { useWorstState } from './use-worst-state';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { useContextLabel } from '#state/service/served-cluster.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { isByKey } from '#ui/keep-focus.ts';
+import { offerFocus } from '#ui/offer-focus.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useHasOneAccount } from '#widgets/one-account.ts';
+import { crumbsOf, useRouteInfo } from './route-info.ts';
+import { useScreens } from './use-screens.ts';
+import { useWorstState } from './use-worst-state.ts';
 
 const titlePrefixes: Readonly<Record<HealthMark, string>> = {
   ok: '',

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { preferences } from '../../lib/storage';
+import { preferences } from '#lib/storage.ts';
 
 export type Theme = 'dark' | 'light';
 

@@ -1,12 +1,12 @@
-import { useContextLabel } from '../../state/service/served-cluster';
-import { useTopBarExtra } from '../../state/top-bar-extra';
-import { Kbd } from '../../ui/kbd';
-import { useTranslation } from '../../ui/translate';
-import { LazyClusterSwitch } from '../clusters/lazy-parts';
-import { RunsButton } from '../runs/runs-button';
-import { Crumbs } from './crumbs';
-import { Freshness } from './freshness';
-import { RespondingServers } from './responding-servers';
+import { useContextLabel } from '#state/service/served-cluster.ts';
+import { useTopBarExtra } from '#state/top-bar-extra.ts';
+import { Kbd } from '#ui/kbd.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { LazyClusterSwitch } from '#app/clusters/lazy-parts.tsx';
+import { RunsButton } from '#app/runs/runs-button.tsx';
+import { Crumbs } from './crumbs.tsx';
+import { Freshness } from './freshness.tsx';
+import { RespondingServers } from './responding-servers.tsx';
 
 const buttonClass =
   'type-small hidden h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised sm:flex';

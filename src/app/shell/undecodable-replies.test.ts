@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import type { RoundModel } from '../../domain/cluster/model/cluster-model';
-import { recentUndecodable } from './undecodable-replies';
+import { localMs } from '#domain/base/time.ts';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { recentUndecodable } from './undecodable-replies.ts';
 
 const undecodable = [{ what: 'JSZ', reason: 'data: not an object', server: null }];
 const round = (request: RoundModel['request'], endedAt: number, unread = undecodable): RoundModel => ({

@@ -1,6 +1,6 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { RoundModel } from '../../domain/cluster/model/cluster-model';
-import type { Undecodable } from '../../domain/replies/observation';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Undecodable } from '#domain/replies/observation.ts';
 
 /** Older rounds belong to requests that are no longer made: the slowest poll runs once a minute. */
 const maxRoundAge: DurationMs = 120_000;

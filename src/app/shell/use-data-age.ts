@@ -1,6 +1,6 @@
-import { useLastResponseAt } from '../../state/engine/use-last-response';
-import { formatAge } from '../../text/format';
-import { useNow } from '../../ui/use-now';
+import { useLastResponseAt } from '#state/engine/use-last-response.ts';
+import { formatAge } from '#text/format.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /** The age of the data on screen, as text. `null`: there is none. */
 export function useDataAge(): string | null {

@@ -1,31 +1,26 @@
 import { useCallback, useMemo } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { naturalKey } from '../../domain/cluster/placement/natural-key';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { invariant } from '../../lib/invariant';
-import {
-  consumerActionHref,
-  consumerActions,
-  streamActionHref,
-  streamActions,
-} from '../../state/actions/asset-actions';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { useStreams } from '../../state/cluster/use-streams';
-import { useSubjectRoute } from '../../state/cluster/use-subject-route';
-import { useConsumerList } from '../../state/cluster/use-trends';
-import { useFlows, type Flows } from '../../state/flows';
-import { useSubjectTools } from '../../state/live-subjects/use-tools';
-import { useRights } from '../../state/sign-in/use-person';
-import { useSavedViews, viewHref } from '../../state/stored/saved-views';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import type { Translate } from '../../text/translator';
-import { useTranslation } from '../../ui/translate';
-import { useSteps } from '../../ui/use-steps';
-import { useHasOneAccount } from '../../widgets/one-account';
-import { useClusterEntries } from '../clusters/use-cluster-entries';
-import { candidatesFor, maxPaletteConsumers } from './palette-consumers';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { naturalKey } from '#domain/cluster/placement/natural-key.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { invariant } from '#lib/invariant.ts';
+import { consumerActionHref, consumerActions, streamActionHref, streamActions } from '#state/actions/asset-actions.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useSubjectRoute } from '#state/cluster/use-subject-route.ts';
+import { useConsumerList } from '#state/cluster/use-trends.ts';
+import { useFlows, type Flows } from '#state/flows.tsx';
+import { useSubjectTools } from '#state/live-subjects/use-tools.ts';
+import { useRights } from '#state/sign-in/use-person.ts';
+import { useSavedViews, viewHref } from '#state/stored/saved-views.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import type { Translate } from '#text/translator.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useSteps } from '#ui/use-steps.ts';
+import { useHasOneAccount } from '#widgets/one-account.ts';
+import { useClusterEntries } from '#app/clusters/use-cluster-entries.ts';
+import { candidatesFor, maxPaletteConsumers } from './palette-consumers.ts';
 import {
   accountEntry,
   bucketEntries,
@@ -37,10 +32,10 @@ import {
   taskEntries,
   type PaletteAction,
   type PaletteEntry,
-} from './palette-entries';
-import type { PaletteIndex } from './palette-search';
-import { subjectToolEntries, toolEntries } from './palette-tools';
-import { useScreens } from './use-screens';
+} from './palette-entries.ts';
+import type { PaletteIndex } from './palette-search.ts';
+import { subjectToolEntries, toolEntries } from './palette-tools.ts';
+import { useScreens } from './use-screens.ts';
 
 /** Offered only in the states that call for them, which the stream's own menu knows. */
 const ofSomeStates: readonly string[] = ['repair', 'cancel-change'];

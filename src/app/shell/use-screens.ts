@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { useFrame } from '../../state/frame';
-import { useHasProvider, useTenant } from '../../state/sign-in/use-tenant';
-import { useHasStreaming, useOffersStreaming } from '../../state/stored/streaming-systems';
-import { useTranslation } from '../../ui/translate';
-import { destinations, navGroups, phoneTabsOf, type Destination, type NavItem, type PhoneTab } from './nav';
-import type { ScreenName } from './route-info';
+import { useFrame } from '#state/frame.ts';
+import { useHasProvider, useTenant } from '#state/sign-in/use-tenant.ts';
+import { useHasStreaming, useOffersStreaming } from '#state/stored/streaming-systems.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { destinations, navGroups, phoneTabsOf, type Destination, type NavItem, type PhoneTab } from './nav.ts';
+import type { ScreenName } from './route-info.ts';
 
 /** Nothing on these is about one account. */
 const aboutCluster: readonly ScreenName[] = ['meta', 'topology', 'walls'];

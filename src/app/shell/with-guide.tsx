@@ -1,10 +1,10 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useMemo, type PropsWithChildren } from 'react';
-import { lazyComponent } from '../../ui/lazy-component';
-import { PageBannerContext } from '../../ui/page-banner';
-import { loadPageMessages } from '../i18n/start';
+import { lazyComponent } from '#ui/lazy-component.tsx';
+import { PageBannerContext } from '#ui/page-banner.ts';
+import { loadPageMessages } from '#app/i18n/start.ts';
 
-const loadParts = async () => (await Promise.all([import('./guide-parts'), loadPageMessages()]))[0];
+const loadParts = async () => (await Promise.all([import('./guide-parts.tsx'), loadPageMessages()]))[0];
 const IncidentGuide = lazyComponent(async () => (await loadParts()).IncidentGuide);
 /** Rendered with every page, so that the guide's code is there before a problem is. */
 const RouteBanner = lazyComponent(async () => (await loadParts()).RouteBanner);

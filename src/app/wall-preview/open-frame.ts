@@ -1,5 +1,5 @@
-import type { EngineClient } from '../../state/engine/engine-client';
-import { scriptUrl, type RunningPreview } from './preview-document';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { scriptUrl, type RunningPreview } from './preview-document.tsx';
 
 /** Without it, a blank frame is laid out in quirks mode. */
 const doctype = '<!doctype html>';

@@ -1,16 +1,16 @@
 import { createRoot } from 'react-dom/client';
-import { Wall } from '../../pages/wall/wall';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { setTimeZone } from '../../text/locale';
-import { setMessageContext, useTranslation } from '../../ui/translate';
-import { setClockOffset } from '../../ui/use-now';
-import type { WallSettings } from '../../widgets/wall/wall-settings';
-import { preferredLanguage } from '../i18n/language';
-import { loadPageMessages, showLanguage, startI18n } from '../i18n/start';
-import { ClusterNames } from '../shell/cluster-names';
-import { livenessOf } from '../wall/liveness-of';
-import { useCondition } from '../wall/use-condition';
+import { Wall } from '#pages/wall/wall.tsx';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { setTimeZone } from '#text/locale.ts';
+import { setMessageContext, useTranslation } from '#ui/translate.ts';
+import { setClockOffset } from '#ui/use-now.ts';
+import type { WallSettings } from '#widgets/wall/wall-settings.ts';
+import { preferredLanguage } from '#app/i18n/language.ts';
+import { loadPageMessages, showLanguage, startI18n } from '#app/i18n/start.ts';
+import { ClusterNames } from '#app/shell/cluster-names.tsx';
+import { livenessOf } from '#app/wall/liveness-of.ts';
+import { useCondition } from '#app/wall/use-condition.ts';
 
 /**
  * The script of the preview's frame. Language, time zone and theme are global, so the frame runs its own instance of

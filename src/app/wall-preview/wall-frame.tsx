@@ -1,11 +1,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { useEngine } from '../../state/engine/engine-context';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useWidth } from '../../ui/use-width';
-import { readWallSettings } from '../../widgets/wall/wall-settings';
-import { openFrame } from './open-frame';
-import type { RunningPreview } from './preview-document';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { readWallSettings } from '#widgets/wall/wall-settings.ts';
+import { openFrame } from './open-frame.ts';
+import type { RunningPreview } from './preview-document.tsx';
 
 const screen = { long: 1920, short: 1080 };
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { periods } from '../../collect/rounds/periods';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { EngineStatus } from '../../engine/protocol';
-import { interruptionOf, lateAfter, staleAfter, type Circumstances, type Interruption } from './condition';
+import { periods } from '#collect/rounds/periods.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
+import { interruptionOf, lateAfter, staleAfter, type Circumstances, type Interruption } from './condition.ts';
 
 const problem = (code: ConnectProblem['code']) => ({ code, url: null, detail: null });
 const status = (link: EngineStatus['link'], code?: ConnectProblem['code']) =>

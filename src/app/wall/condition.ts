@@ -1,7 +1,7 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { EngineState } from '../../state/engine/engine-client';
-import type { EngineHome } from '../../state/engine/engine-home';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { EngineState } from '#state/engine/engine-client.ts';
+import type { EngineHome } from '#state/engine/engine-home.ts';
 
 /** How often the engine asks every server whether it responds (ms). */
 const pollPeriod: DurationMs = 2000;

@@ -1,8 +1,8 @@
-import type { Translate } from '../../ui/translate';
-import type { Liveness } from '../../widgets/wall/liveness';
-import { lateAfter } from './condition';
-import { reasonText } from './obstacles';
-import type { WallCondition } from './use-condition';
+import type { Translate } from '#ui/translate.ts';
+import type { Liveness } from '#widgets/wall/liveness.ts';
+import { lateAfter } from './condition.ts';
+import { reasonText } from './obstacles.tsx';
+import type { WallCondition } from './use-condition.ts';
 
 const live: Liveness = { state: 'live' };
 

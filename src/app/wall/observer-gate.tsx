@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { useWallSignIn, type WallSignIn } from '../../state/sign-in/wall-sign-in';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { Connect } from '../connect';
-import { Monitor, type MonitorProps } from './monitor';
+import { useWallSignIn, type WallSignIn } from '#state/sign-in/wall-sign-in.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Connect } from '#app/connect.tsx';
+import { Monitor, type MonitorProps } from './monitor.tsx';
 
 interface ObserverGateProps extends Omit<MonitorProps, 'signIn'> {
   readonly signIn: WallSignIn;

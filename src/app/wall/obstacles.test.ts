@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { englishTranslator } from '../../testing/messages';
-import { problemText } from './obstacles';
+import { englishTranslator } from '#testing/messages.ts';
+import { problemText } from './obstacles.tsx';
 
 it.each([
   ['portClosed', null, 'Nothing listens at the server’s address'],

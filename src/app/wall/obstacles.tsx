@@ -1,14 +1,14 @@
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { WallMessage } from '../../pages/wall/wall-message';
-import { useEngine } from '../../state/engine/engine-context';
-import { useStatus } from '../../state/engine/use-engine-state';
-import { ownWall } from '../../state/service/service-request';
-import type { AccessDenial } from '../../state/sign-in/service-access';
-import { literal } from '../../text/literal';
-import { formatMoment, joinSentences } from '../../text/locale';
-import { useTranslation, type Translate } from '../../ui/translate';
-import type { Interruption } from './condition';
-import type { WallCondition } from './use-condition';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import { WallMessage } from '#pages/wall/wall-message.tsx';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { ownWall } from '#state/service/service-request.ts';
+import type { AccessDenial } from '#state/sign-in/service-access.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment, joinSentences } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import type { Interruption } from './condition.ts';
+import type { WallCondition } from './use-condition.ts';
 
 /** What is wrong and what the wall does about it. */
 export function reasonText(t: Translate, interruption: Interruption): string {

@@ -1,6 +1,6 @@
-import { workerUrl } from '../../state/engine/worker-url';
-import { currentLanguage } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
+import { workerUrl } from '#state/engine/worker-url.ts';
+import { currentLanguage } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Installs `wall-offline.js` for this document alone. An insecure context has no service workers. */
 export async function installOfflinePage(t: Translate): Promise<void> {

@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { loadPageMessages, startI18n } from '../i18n/start';
-import { Recovering } from './recovering';
-import { Stage } from './stage';
+import { loadPageMessages, startI18n } from '#app/i18n/start.ts';
+import { Recovering } from './recovering.tsx';
+import { Stage } from './stage.tsx';
 
 beforeAll(async () => {
   await startI18n();

@@ -1,8 +1,8 @@
 import { Component, type ReactNode } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import { WallMessage } from '../../pages/wall/wall-message';
-import { useTranslation } from '../../ui/translate';
-import { reloadSafely } from './reload';
+import type { DurationMs } from '#domain/base/time.ts';
+import { WallMessage } from '#pages/wall/wall-message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { reloadSafely } from './reload.ts';
 
 const retryPause: DurationMs = 10_000;
 /** Failures in a row after which the document is loaded again. */

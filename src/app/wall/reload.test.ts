@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { tabStorage } from '../../lib/storage';
-import { reloadSafely } from './reload';
+import { tabStorage } from '#lib/storage.ts';
+import { reloadSafely } from './reload.ts';
 
 const origin = 'https://conclave.example';
 const reload = vi.fn();

@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../domain/base/time';
-import { tabStorage } from '../../lib/storage';
+import type { DurationMs } from '#domain/base/time.ts';
+import { tabStorage } from '#lib/storage.ts';
 
 const fetchTimeout: DurationMs = 20_000;
 /** More reloads than this did not help, so the wall waits (ms). */

@@ -1,10 +1,10 @@
 import { Suspense } from 'react';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { formatWhen } from '../../widgets/days';
-import { WithTranslations } from '../screens';
-import { PlainShell } from '../shell/plain-shell';
-import { useCondition } from './use-condition';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { WithTranslations } from '#app/screens.tsx';
+import { PlainShell } from '#app/shell/plain-shell.tsx';
+import { useCondition } from './use-condition.ts';
 
 /** A page of the console on a wall. */
 export function RoutedWall() {

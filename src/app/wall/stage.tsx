@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import { useNow } from '../../ui/use-now';
+import type { DurationMs } from '#domain/base/time.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /** Against burn-in, the picture moves one step round a circle this often (ms). */
 const shiftEvery: DurationMs = 5 * 60_000;

@@ -1,12 +1,12 @@
 import { useCallback, useState, useSyncExternalStore } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { useMeasuredAge, type MeasuredAge } from '../../state/cluster/use-measured-age';
-import { useEngine } from '../../state/engine/engine-context';
-import { useEngineState } from '../../state/engine/use-engine-state';
-import { useIsClusterGone } from '../../state/sign-in/service-access';
-import { interruptionOf, type Interruption, type ServiceProbe } from './condition';
-import { useRepeated } from './use-repeated';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import { useMeasuredAge, type MeasuredAge } from '#state/cluster/use-measured-age.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
+import { useIsClusterGone } from '#state/sign-in/service-access.ts';
+import { interruptionOf, type Interruption, type ServiceProbe } from './condition.ts';
+import { useRepeated } from './use-repeated.ts';
 
 const probePause: DurationMs = 1000;
 const probeTimeout: DurationMs = 4000;

@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { localMs } from '../../domain/base/time';
-import { useFindingsWatchdog } from './use-findings-watchdog';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { localMs } from '#domain/base/time.ts';
+import { useFindingsWatchdog } from './use-findings-watchdog.ts';
 
 afterEach(() => {
   cleanup();

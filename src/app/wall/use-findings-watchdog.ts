@@ -1,7 +1,7 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { DurationMs } from '../../domain/base/time';
-import type { Liveness } from '../../widgets/wall/liveness';
-import { useRepeated } from './use-repeated';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Liveness } from '#widgets/wall/liveness.ts';
+import { useRepeated } from './use-repeated.ts';
 
 /** How long data may arrive without findings before their code counts as lost (ms). */
 const patience: DurationMs = 60_000;

@@ -1,14 +1,14 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isObserverSafe } from '../../domain/session/access/observer-safety';
-import { useServers } from '../../state/cluster/use-rows';
-import { useEngine } from '../../state/engine/engine-context';
-import { useEngineState } from '../../state/engine/use-engine-state';
-import { formatDuration } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import type { ParameterFault } from '../../widgets/wall/wall-settings';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isObserverSafe } from '#domain/session/access/observer-safety.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import type { ParameterFault } from '#widgets/wall/wall-settings.ts';
 
 /** A smaller difference between the clocks is corrected without mention (ms). */
 const maxUnmentionedOffset: DurationMs = 5000;

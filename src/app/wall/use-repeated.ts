@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** Runs `work` again and again with a pause before each run, or never for `null`. `work` must keep its identity. */
 export function useRepeated(pause: DurationMs | null, work: (signal: AbortSignal) => Promise<void>): void {

@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { startI18n } from '../i18n/start';
-import { OverviewPage } from '../screens';
-import { ConsoleShell } from '../shell/console-shell';
-import { warmUp } from './warm-up';
+import { startI18n } from '#app/i18n/start.ts';
+import { OverviewPage } from '#app/screens.tsx';
+import { ConsoleShell } from '#app/shell/console-shell.tsx';
+import { warmUp } from './warm-up.tsx';
 
 it('renders the whole overview, and leaves no trace of its sample in the page', async () => {
   await startI18n();

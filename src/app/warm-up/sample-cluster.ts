@@ -1,9 +1,9 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import { domainName, serverName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
-import type { Summary } from '../../domain/cluster/model/summary';
-import type { EngineStatus } from '../../engine/protocol';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
 
 /** The least that makes the overview render all its parts. It is never shown. */
 

@@ -1,11 +1,11 @@
 import { createMemoryHistory, RouterProvider } from '@tanstack/react-router';
 import { Activity, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { paths } from '../../text/paths';
-import { makeRouter } from '../router';
-import { sampleCluster, sampleServer, sampleStatus } from './sample-cluster';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { paths } from '#text/paths.ts';
+import { makeRouter } from '#app/router.tsx';
+import { sampleCluster, sampleServer, sampleStatus } from './sample-cluster.ts';
 
 /** So that it does not hold up the real overview (ms). */
 const cleanUpAfter = 2000;

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName } from '../../domain/base/ids';
-import { err } from '../../lib/result';
-import { replyOf } from '../../testing/command-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import type { Transport } from '../../transport/transport';
-import { AccountAccessProbe } from './account-access-probe';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { err } from '#lib/result.ts';
+import { replyOf } from '#testing/command-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import type { Transport } from '#transport/transport.ts';
+import { AccountAccessProbe } from './account-access-probe.ts';
 
 const account = { id: accountId('APP'), name: 'APP' };
 const hub = domainName('');

@@ -1,17 +1,17 @@
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId, DomainName, StreamName } from '../../domain/base/ids';
-import type { ListedAccount } from '../../domain/replies/listed';
-import type { AccountAccess } from '../../domain/replies/observation';
-import { prefixAmong, type NamedAccount } from '../../domain/session/access/account-prefix';
-import { accountConnectionPrefix, type AccessProbe } from '../../domain/session/access/account-route';
-import { isToken, subject } from '../../transport/subject';
-import type { Transport, TransportError } from '../../transport/transport';
-import { streamNamesBody } from '../../wire/requests';
-import { apiInfoReply, streamNamesPage } from '../../wire/stream-names';
-import { trafficOf, type ApiTraffic } from '../api/api-cost';
-import { expectedEcho, type EchoGuard } from '../api/echo-guard';
-import type { Ingest } from '../intake/ingest';
-import { accountPrefix } from '../rounds/requests';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId, DomainName, StreamName } from '#domain/base/ids.ts';
+import type { ListedAccount } from '#domain/replies/listed.ts';
+import type { AccountAccess } from '#domain/replies/observation.ts';
+import { prefixAmong, type NamedAccount } from '#domain/session/access/account-prefix.ts';
+import { accountConnectionPrefix, type AccessProbe } from '#domain/session/access/account-route.ts';
+import { isToken, subject } from '#transport/subject.ts';
+import type { Transport, TransportError } from '#transport/transport.ts';
+import { streamNamesBody } from '#wire/requests.ts';
+import { apiInfoReply, streamNamesPage } from '#wire/stream-names.ts';
+import { trafficOf, type ApiTraffic } from '#collect/api/api-cost.ts';
+import { expectedEcho, type EchoGuard } from '#collect/api/echo-guard.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import { accountPrefix } from '#collect/rounds/requests.ts';
 
 type Requester = Pick<Transport, 'request'>;
 

@@ -1,7 +1,7 @@
-import type { AccountId, ServerName, StreamName } from '../../domain/base/ids';
-import { isNameOnly } from '../../domain/cluster/assembly/name-only';
-import type { AccountDetail } from '../../domain/replies/jsz';
-import type { Observation } from '../../domain/replies/observation';
+import type { AccountId, ServerName, StreamName } from '#domain/base/ids.ts';
+import { isNameOnly } from '#domain/cluster/assembly/name-only.ts';
+import type { AccountDetail } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
 
 /** The JetStream accounts and the number of stream replicas in each. Used to split up requests. */
 export class AccountIndex {

@@ -1,8 +1,8 @@
-import { err, ok, type Result } from '../../lib/result';
-import { statsz, summary } from '../rounds/requests';
-import type { RoundResult, RoundSpec } from '../rounds/round';
-import type { AccountIndex } from './account-index';
-import { discoveryProblemOf, type DiscoveryProblem } from './identity';
+import { err, ok, type Result } from '#lib/result.ts';
+import { statsz, summary } from '#collect/rounds/requests.ts';
+import type { RoundResult, RoundSpec } from '#collect/rounds/round.ts';
+import type { AccountIndex } from './account-index.ts';
+import { discoveryProblemOf, type DiscoveryProblem } from './identity.ts';
 
 export interface DiscoverDeps {
   readonly round: (spec: RoundSpec) => Promise<RoundResult>;

@@ -1,20 +1,20 @@
-import { accountId, domainName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { isToken } from '../../domain/base/token';
-import type { ListedAccount } from '../../domain/replies/listed';
-import { isDefaultAccount } from '../../domain/session/access/account-route';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
-import { mayPublish } from '../../domain/session/access/rights';
-import { err, ok, type Result } from '../../lib/result';
-import { subject, tokens } from '../../transport/subject';
-import type { Reply, Transport, TransportError } from '../../transport/transport';
-import { listHead } from '../../wire/listed';
-import { apiInfoReply } from '../../wire/stream-names';
-import { accountPing } from '../api/account-pings';
-import { isInboxRefused } from './identity';
-import { requestOwnUser } from './own-user';
-import { apiTenancy, importTenancy, type Tenancy } from './tenancy';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isToken } from '#domain/base/token.ts';
+import type { ListedAccount } from '#domain/replies/listed.ts';
+import { isDefaultAccount } from '#domain/session/access/account-route.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { JetStreamAddress } from '#domain/session/access/jetstream-address.ts';
+import { mayPublish } from '#domain/session/access/rights.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject, tokens } from '#transport/subject.ts';
+import type { Reply, Transport, TransportError } from '#transport/transport.ts';
+import { listHead } from '#wire/listed.ts';
+import { apiInfoReply } from '#wire/stream-names.ts';
+import { accountPing } from '#collect/api/account-pings.ts';
+import { isInboxRefused } from './identity.ts';
+import { requestOwnUser } from './own-user.ts';
+import { apiTenancy, importTenancy, type Tenancy } from './tenancy.ts';
 
 /** Stands in for the account of a user who may not ask for its name. */
 const unnamedAccount = accountId('(account)');

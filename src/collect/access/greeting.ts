@@ -1,14 +1,14 @@
-import type { Clock } from '../../domain/base/clock';
-import type { Identity } from '../../domain/session/access/identity';
-import { ok, type Result } from '../../lib/result';
-import type { Transport } from '../../transport/transport';
-import { subscribeToEvents } from '../intake/event-subscriptions';
-import type { Ingest } from '../intake/ingest';
-import type { StreamRounds } from '../polls/stream-rounds';
-import type { AccountAccessProbe } from './account-access-probe';
-import type { AccountIndex } from './account-index';
-import { discover, type DiscoverDeps } from './discover';
-import { requestSelfInfo, toIdentity, toMonitorIdentity, type DiscoveryProblem } from './identity';
+import type { Clock } from '#domain/base/clock.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { Transport } from '#transport/transport.ts';
+import { subscribeToEvents } from '#collect/intake/event-subscriptions.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import type { StreamRounds } from '#collect/polls/stream-rounds.ts';
+import type { AccountAccessProbe } from './account-access-probe.ts';
+import type { AccountIndex } from './account-index.ts';
+import { discover, type DiscoverDeps } from './discover.ts';
+import { requestSelfInfo, toIdentity, toMonitorIdentity, type DiscoveryProblem } from './identity.ts';
 
 export interface GreetingDeps extends Omit<DiscoverDeps, 'onStatsz'> {
   readonly transport: Transport;

@@ -1,13 +1,13 @@
-import type { AccountId } from '../../domain/base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
-import type { UserInfoReply } from '../../domain/replies/servers';
-import type { Identity } from '../../domain/session/access/identity';
-import { retryOnTimeout } from '../../transport/retry-on-timeout';
-import { subject } from '../../transport/subject';
-import type { Transport, TransportError } from '../../transport/transport';
-import { accountzReply } from '../../wire/accountz';
-import { varzReply } from '../../wire/varz';
-import { requestOwnUser } from './own-user';
+import type { AccountId } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { UserInfoReply } from '#domain/replies/servers.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import { retryOnTimeout } from '#transport/retry-on-timeout.ts';
+import { subject } from '#transport/subject.ts';
+import type { Transport, TransportError } from '#transport/transport.ts';
+import { accountzReply } from '#wire/accountz.ts';
+import { varzReply } from '#wire/varz.ts';
+import { requestOwnUser } from './own-user.ts';
 
 /** One attempt only, because ACCOUNTZ may have timed out twice already (ms). */
 const varzDeadline: DurationMs = 2000;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../lib/result';
-import type { GatherOptions, Reply } from '../../transport/transport';
-import { requestOwnUser } from './own-user';
+import { ok } from '#lib/result.ts';
+import type { GatherOptions, Reply } from '#transport/transport.ts';
+import { requestOwnUser } from './own-user.ts';
 
 const wordOf = (id: string, deny: readonly string[]): Reply => {
   const server = {

@@ -1,10 +1,10 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { UserInfoReply } from '../../domain/replies/servers';
-import { err, ok, type Result } from '../../lib/result';
-import { retryOnTimeout } from '../../transport/retry-on-timeout';
-import { subject } from '../../transport/subject';
-import type { Reply, Transport, TransportError } from '../../transport/transport';
-import { userInfoReply, withoutToken } from '../../wire/user-info';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { UserInfoReply } from '#domain/replies/servers.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { retryOnTimeout } from '#transport/retry-on-timeout.ts';
+import { subject } from '#transport/subject.ts';
+import type { Reply, Transport, TransportError } from '#transport/transport.ts';
+import { userInfoReply, withoutToken } from '#wire/user-info.ts';
 
 export interface OwnUser {
   readonly user: UserInfoReply;

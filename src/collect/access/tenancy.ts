@@ -1,19 +1,19 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { ListedAccount } from '../../domain/replies/listed';
-import type { RequestKind } from '../../domain/replies/observation';
-import type { NamedAccount } from '../../domain/session/access/account-prefix';
-import type { AccountConnectionInfo } from '../../domain/session/access/account-route';
-import { err, ok } from '../../lib/result';
-import { anyTail, subject, tokens } from '../../transport/subject';
-import type { Transport } from '../../transport/transport';
-import { accountPing } from '../api/account-pings';
-import { accountStreams, liveness } from '../rounds/requests';
-import type { RoundSpec } from '../rounds/round';
-import { discover } from './discover';
-import type { Greeter, GreetingDeps } from './greeting';
-import { toIdentity } from './identity';
-import type { OwnUser } from './own-user';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ListedAccount } from '#domain/replies/listed.ts';
+import type { RequestKind } from '#domain/replies/observation.ts';
+import type { NamedAccount } from '#domain/session/access/account-prefix.ts';
+import type { AccountConnectionInfo } from '#domain/session/access/account-route.ts';
+import { err, ok } from '#lib/result.ts';
+import { anyTail, subject, tokens } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
+import { accountPing } from '#collect/api/account-pings.ts';
+import { accountStreams, liveness } from '#collect/rounds/requests.ts';
+import type { RoundSpec } from '#collect/rounds/round.ts';
+import { discover } from './discover.ts';
+import type { Greeter, GreetingDeps } from './greeting.ts';
+import { toIdentity } from './identity.ts';
+import type { OwnUser } from './own-user.ts';
 
 /** How a user of an ordinary account sees that account. */
 export interface Tenancy {

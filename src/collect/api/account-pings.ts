@@ -1,7 +1,7 @@
-import type { Clock } from '../../domain/base/clock';
-import { err, ok } from '../../lib/result';
-import { subject } from '../../transport/subject';
-import type { Transport } from '../../transport/transport';
+import type { Clock } from '#domain/base/clock.ts';
+import { err, ok } from '#lib/result.ts';
+import { subject } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
 
 /** Every account imports this, and every server answers it with its name. */
 export const accountPing = {

@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { PollBudget, PollCost } from '../rounds/budget';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PollBudget, PollCost } from '#collect/rounds/budget.ts';
 
 /** Requests to an account's API, and the size of their replies. */
 export interface ApiTraffic {

@@ -1,20 +1,20 @@
-import { consumerPlace, streamPlace, type AccountId, type ServerName, type StreamName } from '../../domain/base/ids';
-import type { ApiFacts, ListedStream } from '../../domain/cluster/facts/api-facts';
-import type { Observation, PollPeriods, RequestKind } from '../../domain/replies/observation';
-import { sleep } from '../../lib/waiting';
-import { ListPace } from '../polls/list-pace';
-import type { FreshScope, ShownConsumers, ShownStreams, StreamSource } from '../polls/stream-source';
-import { batches } from '../rounds/batches';
-import type { PollBudget, PollCost } from '../rounds/budget';
-import type { Priority } from '../rounds/heavy-request-queue';
-import { electionTime, periods } from '../rounds/periods';
-import { liveness } from '../rounds/requests';
-import type { Rounds } from '../rounds/rounds';
-import { apiCost, consumersPerPage, consumerTraffic } from './api-cost';
-import { ApiReader, type ApiReaderDeps } from './api-reader';
-import type { ConsumerLookups } from './consumer-lookups';
-import type { EchoGuard } from './echo-guard';
-import { ListedEcho } from './listed-echo';
+import { consumerPlace, streamPlace, type AccountId, type ServerName, type StreamName } from '#domain/base/ids.ts';
+import type { ApiFacts, ListedStream } from '#domain/cluster/facts/api-facts.ts';
+import type { Observation, PollPeriods, RequestKind } from '#domain/replies/observation.ts';
+import { sleep } from '#lib/waiting.ts';
+import { ListPace } from '#collect/polls/list-pace.ts';
+import type { FreshScope, ShownConsumers, ShownStreams, StreamSource } from '#collect/polls/stream-source.ts';
+import { batches } from '#collect/rounds/batches.ts';
+import type { PollBudget, PollCost } from '#collect/rounds/budget.ts';
+import type { Priority } from '#collect/rounds/heavy-request-queue.ts';
+import { electionTime, periods } from '#collect/rounds/periods.ts';
+import { liveness } from '#collect/rounds/requests.ts';
+import type { Rounds } from '#collect/rounds/rounds.ts';
+import { apiCost, consumersPerPage, consumerTraffic } from './api-cost.ts';
+import { ApiReader, type ApiReaderDeps } from './api-reader.ts';
+import type { ConsumerLookups } from './consumer-lookups.ts';
+import type { EchoGuard } from './echo-guard.ts';
+import { ListedEcho } from './listed-echo.ts';
 
 export interface ApiPollsDeps extends ApiReaderDeps {
   readonly facts: () => ApiFacts | null;

@@ -1,17 +1,17 @@
-import type { Clock } from '../../domain/base/clock';
-import { serverName, type ServerName, type StreamName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { isToken } from '../../domain/base/token';
-import { err } from '../../lib/result';
-import { withTimeout } from '../../lib/waiting';
-import type { Transport } from '../../transport/transport';
-import { listedStreamInfo } from '../../wire/listed';
-import type { AccountApiSource } from '../access/tenancy';
-import type { StreamReply } from '../intake/decode-api';
-import type { Ingest } from '../intake/ingest';
-import type { DecodedEntry } from '../intake/intake-decoder';
-import { trafficOf, type ApiTraffic } from './api-cost';
-import { askApi, consumerPages, laterOffsets, listPage, problemText, type ReadPage } from './list-pages';
+import type { Clock } from '#domain/base/clock.ts';
+import { serverName, type ServerName, type StreamName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isToken } from '#domain/base/token.ts';
+import { err } from '#lib/result.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import type { Transport } from '#transport/transport.ts';
+import { listedStreamInfo } from '#wire/listed.ts';
+import type { AccountApiSource } from '#collect/access/tenancy.ts';
+import type { StreamReply } from '#collect/intake/decode-api.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import type { DecodedEntry } from '#collect/intake/intake-decoder.ts';
+import { trafficOf, type ApiTraffic } from './api-cost.ts';
+import { askApi, consumerPages, laterOffsets, listPage, problemText, type ReadPage } from './list-pages.ts';
 
 export interface ApiReaderDeps {
   readonly transport: Pick<Transport, 'request' | 'server'>;

@@ -1,4 +1,4 @@
-import type { Clock } from '../../domain/base/clock';
+import type { Clock } from '#domain/base/clock.ts';
 import {
   streamPlace,
   type AccountId,
@@ -7,17 +7,17 @@ import {
   type ServerName,
   type StreamKey,
   type StreamName,
-} from '../../domain/base/ids';
-import { isToken } from '../../domain/base/token';
-import { domainOf, type ClusterFacts, type ServerFacts } from '../../domain/cluster/facts/facts';
-import { err, ok } from '../../lib/result';
-import type { ApiRoute } from '../access/account-access-probe';
-import type { Ingest } from '../intake/ingest';
-import type { ShownConsumers } from '../polls/stream-source';
-import type { PollBudget, PollCost } from '../rounds/budget';
-import { apiCost, consumerTraffic, trafficOf } from './api-cost';
-import { expectedEcho, type EchoGuard } from './echo-guard';
-import { askApi, consumerPages } from './list-pages';
+} from '#domain/base/ids.ts';
+import { isToken } from '#domain/base/token.ts';
+import { domainOf, type ClusterFacts, type ServerFacts } from '#domain/cluster/facts/facts.ts';
+import { err, ok } from '#lib/result.ts';
+import type { ApiRoute } from '#collect/access/account-access-probe.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import type { ShownConsumers } from '#collect/polls/stream-source.ts';
+import type { PollBudget, PollCost } from '#collect/rounds/budget.ts';
+import { apiCost, consumerTraffic, trafficOf } from './api-cost.ts';
+import { expectedEcho, type EchoGuard } from './echo-guard.ts';
+import { askApi, consumerPages } from './list-pages.ts';
 
 export interface ConsumerLookupsDeps {
   readonly clock: Clock;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { accountId } from '../../domain/base/ids';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import type { AnsweredRequest, Transport } from '../../transport/transport';
-import { EchoGuard } from './echo-guard';
+import { accountId } from '#domain/base/ids.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import type { AnsweredRequest, Transport } from '#transport/transport.ts';
+import { EchoGuard } from './echo-guard.ts';
 
 it('counts the read of a stored message only if it fails, because only then is there an advisory', () => {
   const tenant = accountId('APP');

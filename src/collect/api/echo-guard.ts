@@ -1,12 +1,12 @@
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import { envelopeBytes, raisedEchoLimit, storesEcho } from '../../domain/cluster/model/api-echo';
-import type { Observation, PollPeriods } from '../../domain/replies/observation';
-import { defaultPollLimits, type PollLimits } from '../../domain/session/installation/poll-limits';
-import type { AnsweredRequest, Transport } from '../../transport/transport';
-import type { ApiTraffic } from './api-cost';
-import { EchoLedger, type EchoRead } from './echo-ledger';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { envelopeBytes, raisedEchoLimit, storesEcho } from '#domain/cluster/model/api-echo.ts';
+import type { Observation, PollPeriods } from '#domain/replies/observation.ts';
+import { defaultPollLimits, type PollLimits } from '#domain/session/installation/poll-limits.ts';
+import type { AnsweredRequest, Transport } from '#transport/transport.ts';
+import type { ApiTraffic } from './api-cost.ts';
+import { EchoLedger, type EchoRead } from './echo-ledger.ts';
 
 /** For reads that are still to be sent. A reply is embedded as a JSON string, with each quote escaped. */
 export function expectedEcho({ requests, bytes }: ApiTraffic): number {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { EchoLedger, type EchoRead } from './echo-ledger';
+import { localMs } from '#domain/base/time.ts';
+import { EchoLedger, type EchoRead } from './echo-ledger.ts';
 
 const kib = 1024;
 const limit = 64 * kib;

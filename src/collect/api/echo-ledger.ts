@@ -1,6 +1,6 @@
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { PollPeriods } from '../../domain/replies/observation';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PollPeriods } from '#domain/replies/observation.ts';
 
 /**
  * `list`: all streams, or their names. `sweep`: the consumers of one stream after the other. `shown`: what is on screen

@@ -1,10 +1,10 @@
-import type { StreamName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import { subject } from '../../transport/subject';
-import type { ReplyProblem } from '../../wire/decoded';
-import { listHead } from '../../wire/listed';
-import type { ApiRoute } from '../access/account-access-probe';
+import type { StreamName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject } from '#transport/subject.ts';
+import type { ReplyProblem } from '#wire/decoded.ts';
+import { listHead } from '#wire/listed.ts';
+import type { ApiRoute } from '#collect/access/account-access-probe.ts';
 
 /** The meta leader waits 4 s for the leaders that do not answer (ms). */
 const listDeadline: DurationMs = 6000;

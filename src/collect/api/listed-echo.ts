@@ -1,9 +1,9 @@
-import type { AccountId, StreamName } from '../../domain/base/ids';
-import { storesEcho } from '../../domain/cluster/model/api-echo';
-import type { ApiFacts } from '../../domain/cluster/facts/api-facts';
-import type { PollPeriods } from '../../domain/replies/observation';
-import { consumerTraffic, type ApiTraffic } from './api-cost';
-import { expectedEcho, type EchoGuard } from './echo-guard';
+import type { AccountId, StreamName } from '#domain/base/ids.ts';
+import { storesEcho } from '#domain/cluster/model/api-echo.ts';
+import type { ApiFacts } from '#domain/cluster/facts/api-facts.ts';
+import type { PollPeriods } from '#domain/replies/observation.ts';
+import { consumerTraffic, type ApiTraffic } from './api-cost.ts';
+import { expectedEcho, type EchoGuard } from './echo-guard.ts';
 
 /** A list that fails with less than this was refused or got no reply. */
 const errorBytes = 2048;

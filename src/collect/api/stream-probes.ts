@@ -1,12 +1,12 @@
-import { deepEqual } from '../../domain/base/equality';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { isToken } from '../../domain/base/token';
-import { contactStatus } from '../../domain/cluster/raft/replica-status';
-import type { ReportedStream } from '../../domain/replies/jsz';
-import { listedStreamInfo } from '../../wire/listed';
-import { apiCost, trafficOf } from './api-cost';
-import type { ConsumerLookupsDeps } from './consumer-lookups';
-import { askApi } from './list-pages';
+import { deepEqual } from '#domain/base/equality.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { isToken } from '#domain/base/token.ts';
+import { contactStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import { listedStreamInfo } from '#wire/listed.ts';
+import { apiCost, trafficOf } from './api-cost.ts';
+import type { ConsumerLookupsDeps } from './consumer-lookups.ts';
+import { askApi } from './list-pages.ts';
 
 /** A stream without a leader does not reply, and the read of its account waits for this long. */
 const deadlineMs = 750;

@@ -1,10 +1,10 @@
-import { floodPause } from '../../domain/actions/audit/activity';
-import { accountId, type AccountId } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { EventChannel } from '../../domain/replies/client-event';
-import { prefixAmong, type NamedAccount } from '../../domain/session/access/account-prefix';
-import { anyTail, anyToken, isToken, subject, tokens, type Subject, type Wildcard } from '../../transport/subject';
-import type { Reply, Transport, Unsubscribe } from '../../transport/transport';
+import { floodPause } from '#domain/actions/audit/activity.ts';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { EventChannel } from '#domain/replies/client-event.ts';
+import { prefixAmong, type NamedAccount } from '#domain/session/access/account-prefix.ts';
+import { anyTail, anyToken, isToken, subject, tokens, type Subject, type Wildcard } from '#transport/subject.ts';
+import type { Reply, Transport, Unsubscribe } from '#transport/transport.ts';
 
 type Subscriber = Pick<Transport, 'subscribe'>;
 type AccountChannel = Exclude<EventChannel, 'logins'>;

@@ -1,11 +1,11 @@
-import type { ConsumerName, ServerName, StreamKey, StreamName } from '../../domain/base/ids';
-import type { ReportedConsumer } from '../../domain/replies/jsz';
-import type { ApiReport, ListedItem, ListingTimes } from '../../domain/replies/listed';
-import type { Observation } from '../../domain/replies/observation';
-import type { GroupFacts } from '../../domain/replies/raft';
-import { ok } from '../../lib/result';
-import type { Decoded } from '../../wire/decoded';
-import { listedConsumerInfo, listedConsumers, listedStreamInfo, listedStreams } from '../../wire/listed';
+import type { ConsumerName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import type { ApiReport, ListedItem, ListingTimes } from '#domain/replies/listed.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import { ok } from '#lib/result.ts';
+import type { Decoded } from '#wire/decoded.ts';
+import { listedConsumerInfo, listedConsumers, listedStreamInfo, listedStreams } from '#wire/listed.ts';
 
 /** Raw replies of an account's API. `host`: the server of assets that name none, as on a standalone server. */
 export type ApiEntry =

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { ok } from '../../lib/result';
-import { decodeEvent } from './decode-event';
+import { localMs } from '#domain/base/time.ts';
+import { ok } from '#lib/result.ts';
+import { decodeEvent } from './decode-event.ts';
 
 function read(prefix: string, type: string, fields: object) {
   const json = { type: `io.nats.jetstream.advisory.v1.${type}`, id: 'x', ...fields };

@@ -1,11 +1,11 @@
-import { accountId, type AccountId } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { Advisory, Observation } from '../../domain/replies/observation';
-import { err, ok } from '../../lib/result';
-import { advisoryEvent } from '../../wire/advisory';
-import type { Decoded } from '../../wire/decoded';
-import { departureEvent } from '../../wire/events';
-import { statszReply } from '../../wire/statsz';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Advisory, Observation } from '#domain/replies/observation.ts';
+import { err, ok } from '#lib/result.ts';
+import { advisoryEvent } from '#wire/advisory.ts';
+import type { Decoded } from '#wire/decoded.ts';
+import { departureEvent } from '#wire/events.ts';
+import { statszReply } from '#wire/statsz.ts';
 
 /** Decodes an event by its subject. Never throws. An unrelated subject yields no observations. */
 export function decodeEvent(

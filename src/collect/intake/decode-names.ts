@@ -1,9 +1,9 @@
-import type { StreamName } from '../../domain/base/ids';
-import type { Observation } from '../../domain/replies/observation';
-import { err, ok } from '../../lib/result';
-import type { Decoded } from '../../wire/decoded';
-import { streamNamesPage } from '../../wire/stream-names';
-import type { IntakeEntry } from './intake';
+import type { StreamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Decoded } from '#wire/decoded.ts';
+import { streamNamesPage } from '#wire/stream-names.ts';
+import type { IntakeEntry } from './intake.ts';
 
 /** Decodes all pages of an account's stream names. One undecodable page fails the whole list. */
 export function decodeNames({

@@ -1,19 +1,19 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { Observation } from '../../domain/replies/observation';
-import { assertNever } from '../../lib/invariant';
-import { err, ok } from '../../lib/result';
-import type { Decoded } from '../../wire/decoded';
-import { gatewayzReply } from '../../wire/gatewayz';
-import { healthzReply } from '../../wire/healthz';
-import { idzReply } from '../../wire/idz';
-import { accountJszReply, jszReply, tenantJszReply } from '../../wire/jsz';
-import { leafzReply } from '../../wire/leafz';
-import { responder } from '../../wire/listed';
-import { raftzReply } from '../../wire/raftz';
-import { routezReply } from '../../wire/routez';
-import { statszReply } from '../../wire/statsz';
-import type { ReplyFamily } from './intake';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { assertNever } from '#lib/invariant.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Decoded } from '#wire/decoded.ts';
+import { gatewayzReply } from '#wire/gatewayz.ts';
+import { healthzReply } from '#wire/healthz.ts';
+import { idzReply } from '#wire/idz.ts';
+import { accountJszReply, jszReply, tenantJszReply } from '#wire/jsz.ts';
+import { leafzReply } from '#wire/leafz.ts';
+import { responder } from '#wire/listed.ts';
+import { raftzReply } from '#wire/raftz.ts';
+import { routezReply } from '#wire/routez.ts';
+import { statszReply } from '#wire/statsz.ts';
+import type { ReplyFamily } from './intake.ts';
 
 /** One server's decoded reply. */
 export interface ServerReply {

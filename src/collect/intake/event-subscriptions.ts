@@ -1,6 +1,6 @@
-import { anyTail, anyToken, subject, type Subject, type Wildcard } from '../../transport/subject';
-import type { Transport, Unsubscribe } from '../../transport/transport';
-import type { Ingest } from './ingest';
+import { anyTail, anyToken, subject, type Subject, type Wildcard } from '#transport/subject.ts';
+import type { Transport, Unsubscribe } from '#transport/transport.ts';
+import type { Ingest } from './ingest.ts';
 
 /** Narrower subjects that an observer may be allowed when `$JS.EVENT.ADVISORY.>` is denied. */
 const fallbackSubjects: readonly Subject[] = [

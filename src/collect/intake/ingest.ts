@@ -1,7 +1,7 @@
-import type { Observation, Undecodable } from '../../domain/replies/observation';
-import type { IntakeEntry } from './intake';
-import { IntakeDecoder, type DecodedEntry } from './intake-decoder';
-import type { IntakeRecording } from './recording';
+import type { Observation, Undecodable } from '#domain/replies/observation.ts';
+import type { IntakeEntry } from './intake.ts';
+import { IntakeDecoder, type DecodedEntry } from './intake-decoder.ts';
+import type { IntakeRecording } from './recording.ts';
 
 /** Ingests one entry. `urgent`: the result should be on screen immediately. */
 export type Ingest = (entry: IntakeEntry, urgent: boolean) => DecodedEntry;

@@ -1,14 +1,14 @@
-import type { ServerName, StreamName } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { Observation, RequestKind, Undecodable } from '../../domain/replies/observation';
-import { assertNever } from '../../lib/invariant';
-import type { Decoded, ReplyProblem } from '../../wire/decoded';
-import { offlineReason } from '../../wire/stream-names';
-import { decodeApi, decodeLookup } from './decode-api';
-import { decodeEvent } from './decode-event';
-import { decodeNames } from './decode-names';
-import { decodeReply, type ServerReply } from './decode-reply';
-import type { IntakeEntry } from './intake';
+import type { ServerName, StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Observation, RequestKind, Undecodable } from '#domain/replies/observation.ts';
+import { assertNever } from '#lib/invariant.ts';
+import type { Decoded, ReplyProblem } from '#wire/decoded.ts';
+import { offlineReason } from '#wire/stream-names.ts';
+import { decodeApi, decodeLookup } from './decode-api.ts';
+import { decodeEvent } from './decode-event.ts';
+import { decodeNames } from './decode-names.ts';
+import { decodeReply, type ServerReply } from './decode-reply.ts';
+import type { IntakeEntry } from './intake.ts';
 
 /** The decoded content of one intake entry. */
 export interface DecodedEntry {

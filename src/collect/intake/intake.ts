@@ -1,7 +1,7 @@
-import type { AccountId, DomainName, StreamName } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { AccountAccess, ConnectionState, Observation, RequestKind } from '../../domain/replies/observation';
-import type { ApiEntry, LookupEntry } from './decode-api';
+import type { AccountId, DomainName, StreamName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { AccountAccess, ConnectionState, Observation, RequestKind } from '#domain/replies/observation.ts';
+import type { ApiEntry, LookupEntry } from './decode-api.ts';
 
 /**
  * One raw input. Everything the model learns passes through as an intake entry, so replaying a recorded log gives the

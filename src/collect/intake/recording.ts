@@ -1,4 +1,4 @@
-import type { IntakeEntry } from './intake';
+import type { IntakeEntry } from './intake.ts';
 
 const maxEntries = 50_000;
 /** Approximate bytes per entry on top of its payload. */

@@ -1,14 +1,14 @@
-import { serverName, type AccountId, type DomainName, type ServerName } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { assembleAccountUsage } from '../../domain/cluster/assembly/account-usage';
-import { fullestShare, fullnessOf, type AccountList } from '../../domain/cluster/model/account-usage';
-import { isResponding } from '../../domain/cluster/model/presence';
-import type { PollFailure } from '../../domain/cluster/model/server-poll';
-import type { AccountClaims, AccountJetStream, PerAccountReply, TierInfo } from '../../domain/replies/accounts';
-import { isPublicKey } from '../../domain/session/access/account-route';
-import { mayPublish } from '../../domain/session/access/rights';
-import { err, ok, type Result } from '../../lib/result';
-import { subject } from '../../transport/subject';
+import { serverName, type AccountId, type DomainName, type ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { assembleAccountUsage } from '#domain/cluster/assembly/account-usage.ts';
+import { fullestShare, fullnessOf, type AccountList } from '#domain/cluster/model/account-usage.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { PollFailure } from '#domain/cluster/model/server-poll.ts';
+import type { AccountClaims, AccountJetStream, PerAccountReply, TierInfo } from '#domain/replies/accounts.ts';
+import { isPublicKey } from '#domain/session/access/account-route.ts';
+import { mayPublish } from '#domain/session/access/rights.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject } from '#transport/subject.ts';
 import {
   accountClaimsReply,
   accountInfoReply,
@@ -16,13 +16,13 @@ import {
   jszAccountsReply,
   jszOneAccountReply,
   statzReply,
-} from '../../wire/account-usage';
-import type { Family } from '../../wire/decoded';
-import { body, jszBody } from '../../wire/requests';
-import type { ApiRoute } from '../access/account-access-probe';
-import type { AccountApiSource } from '../access/tenancy';
-import { expectedEcho, type EchoGuard } from '../api/echo-guard';
-import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll';
+} from '#wire/account-usage.ts';
+import type { Family } from '#wire/decoded.ts';
+import { body, jszBody } from '#wire/requests.ts';
+import type { ApiRoute } from '#collect/access/account-access-probe.ts';
+import type { AccountApiSource } from '#collect/access/tenancy.ts';
+import { expectedEcho, type EchoGuard } from '#collect/api/echo-guard.ts';
+import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll.ts';
 
 export interface AccountsPollDeps extends ScreenPollDeps {
   /** `null`: the account's API is unreachable in that domain. */

@@ -1,22 +1,17 @@
-import type { ServerId, ServerName } from '../../domain/base/ids';
-import { localMs, type LocalMs } from '../../domain/base/time';
-import {
-  isSubjectFilter,
-  type Client,
-  type ClientList,
-  type ClientQuery,
-} from '../../domain/cluster/model/client-list';
-import { isResponding } from '../../domain/cluster/model/presence';
-import type { PollFailure } from '../../domain/cluster/model/server-poll';
-import type { ConnzReply } from '../../domain/replies/servers';
-import { mayPublish } from '../../domain/session/access/rights';
-import { compareNames } from '../../lib/compare-names';
-import { err, ok, type Result } from '../../lib/result';
-import { subject as subjectOf } from '../../transport/subject';
-import type { Reply } from '../../transport/transport';
-import { connzReply } from '../../wire/connz';
-import { connzBody, maxConnzPage, type ConnzPage } from '../../wire/connz-request';
-import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { isSubjectFilter, type Client, type ClientList, type ClientQuery } from '#domain/cluster/model/client-list.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { PollFailure } from '#domain/cluster/model/server-poll.ts';
+import type { ConnzReply } from '#domain/replies/servers.ts';
+import { mayPublish } from '#domain/session/access/rights.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject as subjectOf } from '#transport/subject.ts';
+import type { Reply } from '#transport/transport.ts';
+import { connzReply } from '#wire/connz.ts';
+import { connzBody, maxConnzPage, type ConnzPage } from '#wire/connz-request.ts';
+import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll.ts';
 
 export interface ClientsPollDeps extends ScreenPollDeps {
   /** Whether this is a connection that was added for an account. */

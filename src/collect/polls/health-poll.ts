@@ -1,14 +1,14 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { Version } from '../../domain/base/version';
-import type { Observation } from '../../domain/replies/observation';
-import type { PollCost } from '../rounds/budget';
-import { Cadence, type AfterPoll } from '../rounds/cadence';
-import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
-import { backgroundPeriod, periods } from '../rounds/periods';
-import { health } from '../rounds/requests';
-import type { Roster } from '../rounds/roster';
-import type { RoundPollDeps } from '../rounds/rounds';
-import type { LivenessPoll } from './liveness-poll';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { PollCost } from '#collect/rounds/budget.ts';
+import { Cadence, type AfterPoll } from '#collect/rounds/cadence.ts';
+import type { HeavyRequestQueue } from '#collect/rounds/heavy-request-queue.ts';
+import { backgroundPeriod, periods } from '#collect/rounds/periods.ts';
+import { health } from '#collect/rounds/requests.ts';
+import type { Roster } from '#collect/rounds/roster.ts';
+import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
+import type { LivenessPoll } from './liveness-poll.ts';
 
 /** HEALTHZ is only polled if every server has the fix from this version. */
 const minHealthzVersion: Version = { major: 2, minor: 11, patch: 6, pre: '' };

@@ -1,9 +1,9 @@
-import type { Clock } from '../../domain/base/clock';
-import type { StreamKey } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { PollBudget, PollCost } from '../rounds/budget';
-import { periods } from '../rounds/periods';
-import type { ShownConsumers } from './stream-source';
+import type { Clock } from '#domain/base/clock.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PollBudget, PollCost } from '#collect/rounds/budget.ts';
+import { periods } from '#collect/rounds/periods.ts';
+import type { ShownConsumers } from './stream-source.ts';
 
 /** All long lists of consumers on screen take this much of the budget together. They come uncompressed. */
 const listShare = 0.15;

@@ -1,12 +1,12 @@
-import type { Clock } from '../../domain/base/clock';
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { AfterPoll } from '../rounds/cadence';
-import { periods, rejoiningMs } from '../rounds/periods';
-import { liveness, statsz } from '../rounds/requests';
-import type { Roster } from '../rounds/roster';
-import type { RoundResult } from '../rounds/round';
-import type { Rounds } from '../rounds/rounds';
+import type { Clock } from '#domain/base/clock.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { AfterPoll } from '#collect/rounds/cadence.ts';
+import { periods, rejoiningMs } from '#collect/rounds/periods.ts';
+import { liveness, statsz } from '#collect/rounds/requests.ts';
+import type { Roster } from '#collect/rounds/roster.ts';
+import type { RoundResult } from '#collect/rounds/round.ts';
+import type { Rounds } from '#collect/rounds/rounds.ts';
 
 export interface LivenessPollDeps {
   readonly clock: Clock;

@@ -1,8 +1,8 @@
-import type { AccountId, ServerName } from '../../domain/base/ids';
-import type { AccountMappings } from '../../domain/replies/accounts';
-import { accountMappingsReply } from '../../wire/accountz';
-import { body } from '../../wire/requests';
-import { askServer, type ScreenPollDeps } from './screen-poll';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import type { AccountMappings } from '#domain/replies/accounts.ts';
+import { accountMappingsReply } from '#wire/accountz.ts';
+import { body } from '#wire/requests.ts';
+import { askServer, type ScreenPollDeps } from './screen-poll.ts';
 
 /** Each takes a request. */
 const maxAccounts = 50;

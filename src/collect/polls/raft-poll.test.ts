@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { accountId } from '../../domain/base/ids';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { PollBudget } from '../rounds/budget';
-import type { RoundResult } from '../rounds/round';
-import { RaftPoll, type WatchedGroup } from './raft-poll';
+import { accountId } from '#domain/base/ids.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { PollBudget } from '#collect/rounds/budget.ts';
+import type { RoundResult } from '#collect/rounds/round.ts';
+import { RaftPoll, type WatchedGroup } from './raft-poll.ts';
 
 const group = (name: string): WatchedGroup => ({ account: accountId('APP'), group: name });
 

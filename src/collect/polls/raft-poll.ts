@@ -1,8 +1,8 @@
-import type { AccountId } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { Cadence, type AfterPoll } from '../rounds/cadence';
-import { raftGroup } from '../rounds/requests';
-import type { RoundPollDeps } from '../rounds/rounds';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { Cadence, type AfterPoll } from '#collect/rounds/cadence.ts';
+import { raftGroup } from '#collect/rounds/requests.ts';
+import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
 
 /** A Raft group whose log is on screen. */
 export interface WatchedGroup {

@@ -1,20 +1,20 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { accountId, serverName, streamName } from '../../domain/base/ids';
-import type { Observation } from '../../domain/replies/observation';
-import type { RaftNode } from '../../domain/replies/raftz';
-import { systemClock } from '../../engine/system-clock';
-import { connectTransport } from '../../transport/connect';
-import type { Transport } from '../../transport/transport';
-import { createIngest } from '../intake/ingest';
-import { IntakeRecording } from '../intake/recording';
-import { accountStreams, raftGroup } from '../rounds/requests';
-import { runRound, type RoundSpec } from '../rounds/round';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { accountId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { RaftNode } from '#domain/replies/raftz.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { connectTransport } from '#transport/connect.ts';
+import type { Transport } from '#transport/transport.ts';
+import { createIngest } from '#collect/intake/ingest.ts';
+import { IntakeRecording } from '#collect/intake/recording.ts';
+import { accountStreams, raftGroup } from '#collect/rounds/requests.ts';
+import { runRound, type RoundSpec } from '#collect/rounds/round.ts';
 
 const app = accountId('APP');
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, serverName } from '../../domain/base/ids';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { ReplySizes } from './reply-sizes';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { ReplySizes } from './reply-sizes.ts';
 
 const app = accountId('APP');
 const servers = ['n1', 'n2', 'n3'].map(serverName);

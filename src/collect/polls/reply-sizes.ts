@@ -1,8 +1,8 @@
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId, ServerName } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { AccountIndex } from '../access/account-index';
-import type { RoundResult } from '../rounds/round';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { AccountIndex } from '#collect/access/account-index.ts';
+import type { RoundResult } from '#collect/rounds/round.ts';
 
 const mebibyte = 1024 * 1024;
 

@@ -1,18 +1,18 @@
-import { keepIdentity } from '../../domain/base/equality';
-import type { AccountId } from '../../domain/base/ids';
-import { shortestPeriods, type PollPeriods } from '../../domain/replies/observation';
-import type { AccountAccessProbe } from '../access/account-access-probe';
-import type { AccountIndex } from '../access/account-index';
-import { apiCost } from '../api/api-cost';
-import type { Ingest } from '../intake/ingest';
-import { costOfAll } from '../rounds/budget';
-import type { AfterPoll } from '../rounds/cadence';
-import { summary } from '../rounds/requests';
-import type { Roster } from '../rounds/roster';
-import type { RoundPollDeps } from '../rounds/rounds';
-import { hasOtherConsumers, nothingShown, type ShownStreams, type StreamSource } from './stream-source';
-import { createTiers, periodsOf, type TierFacts, type Tiers } from './tiers';
-import { UnreadConfigurations } from './unread-configurations';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { shortestPeriods, type PollPeriods } from '#domain/replies/observation.ts';
+import type { AccountAccessProbe } from '#collect/access/account-access-probe.ts';
+import type { AccountIndex } from '#collect/access/account-index.ts';
+import { apiCost } from '#collect/api/api-cost.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import { costOfAll } from '#collect/rounds/budget.ts';
+import type { AfterPoll } from '#collect/rounds/cadence.ts';
+import { summary } from '#collect/rounds/requests.ts';
+import type { Roster } from '#collect/rounds/roster.ts';
+import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
+import { hasOtherConsumers, nothingShown, type ShownStreams, type StreamSource } from './stream-source.ts';
+import { createTiers, periodsOf, type TierFacts, type Tiers } from './tiers.ts';
+import { UnreadConfigurations } from './unread-configurations.ts';
 
 export interface ScheduleDeps extends RoundPollDeps, Pick<TierFacts, 'needsPlacement'> {
   readonly take: Ingest;

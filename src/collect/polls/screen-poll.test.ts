@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { serverId, serverName } from '../../domain/base/ids';
-import { fullestShare, fullnessOf } from '../../domain/cluster/model/account-usage';
-import { allOpenConnections } from '../../domain/cluster/model/client-list';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import type { UserRights } from '../../domain/session/access/rights';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { fakeTransport } from '../../testing/fakes/fake-transport';
-import { generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
-import { AccountsPoll } from './accounts-poll';
-import { pollClients } from './clients-poll';
+import { serverId, serverName } from '#domain/base/ids.ts';
+import { fullestShare, fullnessOf } from '#domain/cluster/model/account-usage.ts';
+import { allOpenConnections } from '#domain/cluster/model/client-list.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { UserRights } from '#domain/session/access/rights.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { fakeTransport } from '#testing/fakes/fake-transport.ts';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { AccountsPoll } from './accounts-poll.ts';
+import { pollClients } from './clients-poll.ts';
 
 function setUp(accounts: number, rights: UserRights = { role: 'system', permissions: null }) {
   const clock = fakeClock();

@@ -1,15 +1,15 @@
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId, ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
-import type { PollFailure } from '../../domain/cluster/model/server-poll';
-import { mayPublish, type UserRights } from '../../domain/session/access/rights';
-import { err, ok, type Result } from '../../lib/result';
-import { isToken, subject } from '../../transport/subject';
-import type { Transport, TransportError } from '../../transport/transport';
-import type { Family } from '../../wire/decoded';
-import { allowanceFor } from '../rounds/round-trips';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { PollFailure } from '#domain/cluster/model/server-poll.ts';
+import { mayPublish, type UserRights } from '#domain/session/access/rights.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isToken, subject } from '#transport/subject.ts';
+import type { Transport, TransportError } from '#transport/transport.ts';
+import type { Family } from '#wire/decoded.ts';
+import { allowanceFor } from '#collect/rounds/round-trips.ts';
 
 /**
  * For polls that a screen repeats while it is shown. Their replies bypass the intake, and so the model and the

@@ -1,18 +1,18 @@
-import { consumerPlace, streamPlace, type AccountId, type ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { AccountIndex } from '../access/account-index';
-import type { ConsumerLookups } from '../api/consumer-lookups';
-import type { StreamProbes } from '../api/stream-probes';
-import { batches } from '../rounds/batches';
-import { costOfAll, type PollCost } from '../rounds/budget';
-import type { Priority } from '../rounds/heavy-request-queue';
-import { maxReplicasPerRequest } from '../rounds/periods';
-import { accountStreams, configuration, placement, summary, type ReadDepth } from '../rounds/requests';
-import type { RoundResult, RoundSpec } from '../rounds/round';
-import { ListPace } from './list-pace';
-import { ReplySizes } from './reply-sizes';
-import type { FreshScope, ShownStreams, StreamSource } from './stream-source';
-import { WholeAccounts, type WholeAccountsDeps } from './whole-accounts';
+import { consumerPlace, streamPlace, type AccountId, type ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { AccountIndex } from '#collect/access/account-index.ts';
+import type { ConsumerLookups } from '#collect/api/consumer-lookups.ts';
+import type { StreamProbes } from '#collect/api/stream-probes.ts';
+import { batches } from '#collect/rounds/batches.ts';
+import { costOfAll, type PollCost } from '#collect/rounds/budget.ts';
+import type { Priority } from '#collect/rounds/heavy-request-queue.ts';
+import { maxReplicasPerRequest } from '#collect/rounds/periods.ts';
+import { accountStreams, configuration, placement, summary, type ReadDepth } from '#collect/rounds/requests.ts';
+import type { RoundResult, RoundSpec } from '#collect/rounds/round.ts';
+import { ListPace } from './list-pace.ts';
+import { ReplySizes } from './reply-sizes.ts';
+import type { FreshScope, ShownStreams, StreamSource } from './stream-source.ts';
+import { WholeAccounts, type WholeAccountsDeps } from './whole-accounts.ts';
 
 export interface StreamRoundsDeps extends WholeAccountsDeps {
   readonly index: AccountIndex;

@@ -1,7 +1,7 @@
-import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '../../domain/base/ids';
-import type { Observation } from '../../domain/replies/observation';
-import type { PollCost } from '../rounds/budget';
-import type { Priority } from '../rounds/heavy-request-queue';
+import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { PollCost } from '#collect/rounds/budget.ts';
+import type { Priority } from '#collect/rounds/heavy-request-queue.ts';
 
 /** What is on screen, other than in the lists of all streams and consumers. */
 export interface ShownStreams {

@@ -1,9 +1,9 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import { accountId, type AccountId, type PeerId, type ServerName, type StreamName } from '../../domain/base/ids';
-import type { AccountDetail, JszReply } from '../../domain/replies/jsz';
-import type { Advisory, Observation } from '../../domain/replies/observation';
-import { Coalescer } from '../rounds/coalescer';
-import { electionTime } from '../rounds/periods';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import { accountId, type AccountId, type PeerId, type ServerName, type StreamName } from '#domain/base/ids.ts';
+import type { AccountDetail, JszReply } from '#domain/replies/jsz.ts';
+import type { Advisory, Observation } from '#domain/replies/observation.ts';
+import { Coalescer } from '#collect/rounds/coalescer.ts';
+import { electionTime } from '#collect/rounds/periods.ts';
 
 /** Refreshes that run outside the polling schedule. */
 export interface TargetedPolls {

@@ -1,8 +1,8 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { PollPeriods } from '../../domain/replies/observation';
-import { Cadence, type AfterPoll, type CadenceOptions } from '../rounds/cadence';
-import { backgroundPeriod, periods } from '../rounds/periods';
-import type { RoundPollDeps } from '../rounds/rounds';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PollPeriods } from '#domain/replies/observation.ts';
+import { Cadence, type AfterPoll, type CadenceOptions } from '#collect/rounds/cadence.ts';
+import { backgroundPeriod, periods } from '#collect/rounds/periods.ts';
+import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
 
 export type Tier = 'liveness' | 'summary' | 'placement' | 'configuration' | 'details' | 'consumers' | 'names';
 export type Tiers = Readonly<Record<Tier, Cadence>>;

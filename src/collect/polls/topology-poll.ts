@@ -1,11 +1,11 @@
-import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
-import { smallClusterSize, topologyPeriod } from '../../domain/cluster/topology/period';
-import { costOfAll } from '../rounds/budget';
-import { Cadence, type AfterPoll } from '../rounds/cadence';
-import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
-import { topologyRounds } from '../rounds/requests';
-import type { RoundResult } from '../rounds/round';
-import type { RoundPollDeps } from '../rounds/rounds';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { smallClusterSize, topologyPeriod } from '#domain/cluster/topology/period.ts';
+import { costOfAll } from '#collect/rounds/budget.ts';
+import { Cadence, type AfterPoll } from '#collect/rounds/cadence.ts';
+import type { HeavyRequestQueue } from '#collect/rounds/heavy-request-queue.ts';
+import { topologyRounds } from '#collect/rounds/requests.ts';
+import type { RoundResult } from '#collect/rounds/round.ts';
+import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
 
 /** How long links keep changing after a server joins or leaves (ms). */
 const settling: DurationMs = 5000;

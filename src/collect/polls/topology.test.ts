@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { emptyFacts } from '../../domain/cluster/facts/facts';
-import { observe } from '../../domain/cluster/facts/observe';
-import type { Observation } from '../../domain/replies/observation';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { fakeTransport } from '../../testing/fakes/fake-transport';
-import { replay } from '../../testing/replay-recording';
-import { generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
-import { cutRoute } from '../../testing/scripted-server/links';
-import { Collector } from '../collector';
-import { IntakeRecording } from '../intake/recording';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { fakeTransport } from '#testing/fakes/fake-transport.ts';
+import { replay } from '#testing/replay-recording.ts';
+import { generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
+import { cutRoute } from '#testing/scripted-server/links.ts';
+import { Collector } from '#collect/collector.ts';
+import { IntakeRecording } from '#collect/intake/recording.ts';
 
 async function running(servers = 5) {
   const clock = fakeClock();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { UnreadConfigurations } from './unread-configurations';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { UnreadConfigurations } from './unread-configurations.ts';
 
 function unread() {
   const clock = fakeClock();

@@ -1,8 +1,8 @@
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId, StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { Coalescer } from '../rounds/coalescer';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { Coalescer } from '#collect/rounds/coalescer.ts';
 
 /** Minimum time between requests (ms). */
 const interval: DurationMs = 2000;

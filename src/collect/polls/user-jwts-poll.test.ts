@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { serverId, serverName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { err, ok } from '../../lib/result';
-import type { ScreenPollDeps } from './screen-poll';
-import { UserJwtsPoll } from './user-jwts-poll';
+import { serverId, serverName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { err, ok } from '#lib/result.ts';
+import type { ScreenPollDeps } from './screen-poll.ts';
+import { UserJwtsPoll } from './user-jwts-poll.ts';
 
 const day = 86_400;
 const jwtOf = (name: string, exp?: number) => `eyJh.${btoa(JSON.stringify({ name, iat: 1, exp }))}.signature`;

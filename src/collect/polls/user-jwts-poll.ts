@@ -1,11 +1,11 @@
-import type { ServerName } from '../../domain/base/ids';
-import { localMs, type DurationMs } from '../../domain/base/time';
-import type { ExpiringJwt } from '../../domain/cluster/diagnosis/accounts/sources';
-import { isResponding } from '../../domain/cluster/model/presence';
-import { isShortLived } from '../../domain/session/access/user-keys';
-import { connzBody } from '../../wire/connz-request';
-import { connectedUsersReply, type ConnectedUser } from '../../wire/sign-ins';
-import { askServer, type ScreenPollDeps } from './screen-poll';
+import type { ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { ExpiringJwt } from '#domain/cluster/diagnosis/accounts/sources.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { isShortLived } from '#domain/session/access/user-keys.ts';
+import { connzBody } from '#wire/connz-request.ts';
+import { connectedUsersReply, type ConnectedUser } from '#wire/sign-ins.ts';
+import { askServer, type ScreenPollDeps } from './screen-poll.ts';
 
 /** Connections of one server in one poll. With its JWT, each takes about 1.5 kB. */
 const pageSize = 200;

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { err, ok } from '../../lib/result';
-import type { ScreenPollDeps } from './screen-poll';
-import { varzPoll } from './varz-poll';
+import { err, ok } from '#lib/result.ts';
+import type { ScreenPollDeps } from './screen-poll.ts';
+import { varzPoll } from './varz-poll.ts';
 
 const time = '2026-01-01T00:00:00Z';
 

@@ -1,7 +1,7 @@
-import type { VarzReply } from '../../domain/replies/servers';
-import { subject } from '../../transport/subject';
-import { varzReply } from '../../wire/varz';
-import { deadlineOf, mayAskServers, type ScreenPollDeps } from './screen-poll';
+import type { VarzReply } from '#domain/replies/servers.ts';
+import { subject } from '#transport/subject.ts';
+import { varzReply } from '#wire/varz.ts';
+import { deadlineOf, mayAskServers, type ScreenPollDeps } from './screen-poll.ts';
 
 const tokens = ['$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'];
 

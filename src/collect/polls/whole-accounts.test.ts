@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { accountId, serverName } from '../../domain/base/ids';
-import { err } from '../../lib/result';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { PollBudget } from '../rounds/budget';
-import { HeavyRequestQueue } from '../rounds/heavy-request-queue';
-import { Roster } from '../rounds/roster';
-import { ReplySizes } from './reply-sizes';
-import { WholeAccounts } from './whole-accounts';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import { err } from '#lib/result.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { PollBudget } from '#collect/rounds/budget.ts';
+import { HeavyRequestQueue } from '#collect/rounds/heavy-request-queue.ts';
+import { Roster } from '#collect/rounds/roster.ts';
+import { ReplySizes } from './reply-sizes.ts';
+import { WholeAccounts } from './whole-accounts.ts';
 
 const [n1, n2] = [serverName('n1'), serverName('n2')];
 

@@ -1,15 +1,15 @@
-import type { AccountId, ServerName } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { Ingest } from '../intake/ingest';
-import { batches } from '../rounds/batches';
-import { costOfAll, type PollCost } from '../rounds/budget';
-import type { HeavyRequestQueue, Priority } from '../rounds/heavy-request-queue';
-import { InTurn, type InTurnDeps } from '../rounds/in-turn';
-import { accountStreams } from '../rounds/requests';
-import type { RoundResult } from '../rounds/round';
-import type { RoundPollDeps } from '../rounds/rounds';
-import type { LivenessPoll } from './liveness-poll';
-import { sizeLimits, type ReplySizes } from './reply-sizes';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import { batches } from '#collect/rounds/batches.ts';
+import { costOfAll, type PollCost } from '#collect/rounds/budget.ts';
+import type { HeavyRequestQueue, Priority } from '#collect/rounds/heavy-request-queue.ts';
+import { InTurn, type InTurnDeps } from '#collect/rounds/in-turn.ts';
+import { accountStreams } from '#collect/rounds/requests.ts';
+import type { RoundResult } from '#collect/rounds/round.ts';
+import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
+import type { LivenessPoll } from './liveness-poll.ts';
+import { sizeLimits, type ReplySizes } from './reply-sizes.ts';
 
 export interface WholeAccountsDeps extends Omit<InTurnDeps, 'schedule'>, Pick<RoundPollDeps, 'budget' | 'round'> {
   readonly lane: HeavyRequestQueue;

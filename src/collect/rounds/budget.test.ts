@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { PollBudget } from './budget';
-import { Cadence } from './cadence';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { PollBudget } from './budget.ts';
+import { Cadence } from './cadence.ts';
 
 const mebibyte = 1024 * 1024;
 

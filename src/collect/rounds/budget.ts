@@ -1,7 +1,7 @@
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import { defaultPollLimits, type PollLimits } from '../../domain/session/installation/poll-limits';
-import type { RoundResult } from './round';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { defaultPollLimits, type PollLimits } from '#domain/session/installation/poll-limits.ts';
+import type { RoundResult } from './round.ts';
 
 /** What a poll has cost: the time in which the whole budget pays for it. */
 export type PollCost = DurationMs;

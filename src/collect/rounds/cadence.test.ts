@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { Cadence, type AfterPoll } from './cadence';
-import { Coalescer } from './coalescer';
-import { HeavyRequestQueue } from './heavy-request-queue';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { Cadence, type AfterPoll } from './cadence.ts';
+import { Coalescer } from './coalescer.ts';
+import { HeavyRequestQueue } from './heavy-request-queue.ts';
 
 describe('a poll schedule', () => {
   it('polls immediately and then once per period', async () => {

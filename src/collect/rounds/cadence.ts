@@ -1,6 +1,6 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { PollBudget, PollCost } from './budget';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PollBudget, PollCost } from './budget.ts';
 
 /** `again`: poll again immediately, such as after an empty poll. `wait`: it has cost nothing. */
 export type AfterPoll = 'again' | 'wait' | PollCost;

@@ -1,5 +1,5 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /**
  * Coalesces refresh requests: flushes the first immediately and batches the rest, at most once per interval. Losing a

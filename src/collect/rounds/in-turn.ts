@@ -1,11 +1,11 @@
-import type { Clock } from '../../domain/base/clock';
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { ok, type Result } from '../../lib/result';
-import type { Subject } from '../../transport/subject';
-import type { Gathered, GatherOptions, Transport, TransportError, UnpackError } from '../../transport/transport';
-import { forServer } from '../../wire/requests';
-import type { Roster } from './roster';
+import type { Clock } from '#domain/base/clock.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Gathered, GatherOptions, Transport, TransportError, UnpackError } from '#transport/transport.ts';
+import { forServer } from '#wire/requests.ts';
+import type { Roster } from './roster.ts';
 
 export interface InTurnDeps {
   readonly transport: Pick<Transport, 'gather'>;

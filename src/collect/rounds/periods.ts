@@ -1,6 +1,6 @@
-import type { DurationMs } from '../../domain/base/time';
-import { shortestPeriods } from '../../domain/replies/observation';
-import type { PollCost } from './budget';
+import type { DurationMs } from '#domain/base/time.ts';
+import { shortestPeriods } from '#domain/replies/observation.ts';
+import type { PollCost } from './budget.ts';
 
 /** Above this many stream replicas (1,000 R3 streams), accounts are polled one by one. */
 export const maxReplicasPerRequest = 3000;

@@ -1,7 +1,7 @@
-import { serverPollPeriod, type PollFailure, type ServerPoll } from '../../domain/cluster/model/server-poll';
-import { ok, type Result } from '../../lib/result';
-import type { Reply, Transport } from '../../transport/transport';
-import type { PollBudget, PollCost } from './budget';
+import { serverPollPeriod, type PollFailure, type ServerPoll } from '#domain/cluster/model/server-poll.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { Reply, Transport } from '#transport/transport.ts';
+import type { PollBudget, PollCost } from './budget.ts';
 
 type Asker = Pick<Transport, 'request' | 'gather' | 'server'>;
 

@@ -1,7 +1,7 @@
-import type { AccountId } from '../../domain/base/ids';
-import { isToken, subject, tokens } from '../../transport/subject';
-import { accountJszBody, healthzBody, jszBody, raftzBody } from '../../wire/requests';
-import type { RoundSpec } from './round';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isToken, subject, tokens } from '#transport/subject.ts';
+import { accountJszBody, healthzBody, jszBody, raftzBody } from '#wire/requests.ts';
+import type { RoundSpec } from './round.ts';
 
 /** A round spec without the expected servers, which are determined when it is sent. */
 type Spec = Omit<RoundSpec, 'expected'>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { Roster } from './roster';
+import { serverName } from '#domain/base/ids.ts';
+import { Roster } from './roster.ts';
 
 const [n1, n2] = [serverName('n1'), serverName('n2')];
 

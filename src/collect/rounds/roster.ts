@@ -1,13 +1,13 @@
-import type { DomainName, ServerName } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { isAtLeast, type Version } from '../../domain/base/version';
-import { missesUntilDown } from '../../domain/cluster/model/presence';
-import type { JszReply } from '../../domain/replies/jsz';
-import type { Observation } from '../../domain/replies/observation';
-import type { ServerInfo } from '../../domain/replies/server';
-import type { StatszReply } from '../../domain/replies/statsz';
-import { Listeners } from '../../transport/listeners';
-import { RoundTrips } from './round-trips';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { missesUntilDown } from '#domain/cluster/model/presence.ts';
+import type { JszReply } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import type { StatszReply } from '#domain/replies/statsz.ts';
+import { Listeners } from '#transport/listeners.ts';
+import { RoundTrips } from './round-trips.ts';
 
 /** Rounds in which a new JetStream server is expected to join a meta group. It joins within seconds of starting. */
 const joiningRounds = 3;

@@ -1,5 +1,5 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** The fastest of this many replies counts, so that a stall is not taken for distance. */
 const maxSamples = 3;

@@ -1,12 +1,12 @@
-import type { Clock } from '../../domain/base/clock';
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { RequestKind } from '../../domain/replies/observation';
-import type { Result } from '../../lib/result';
-import type { Subject } from '../../transport/subject';
-import type { Gathered, Reply, Transport, TransportError } from '../../transport/transport';
-import type { Ingest } from '../intake/ingest';
-import type { ReplyFamily } from '../intake/intake';
+import type { Clock } from '#domain/base/clock.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { RequestKind } from '#domain/replies/observation.ts';
+import type { Result } from '#lib/result.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Gathered, Reply, Transport, TransportError } from '#transport/transport.ts';
+import type { Ingest } from '#collect/intake/ingest.ts';
+import type { ReplyFamily } from '#collect/intake/intake.ts';
 
 /** One scatter-gather request: what to send and which servers to wait for. */
 export interface RoundSpec {

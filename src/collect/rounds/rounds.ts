@@ -1,8 +1,8 @@
-import type { Clock } from '../../domain/base/clock';
-import type { ServerName } from '../../domain/base/ids';
-import type { PollBudget } from './budget';
-import type { Roster } from './roster';
-import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round';
+import type { Clock } from '#domain/base/clock.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { PollBudget } from './budget.ts';
+import type { Roster } from './roster.ts';
+import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round.ts';
 
 /** What the polls that schedule their own rounds share. */
 export interface RoundPollDeps {

@@ -1,5 +1,5 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { Surveyed } from '../../domain/cluster/diagnosis/rule-input';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Surveyed } from '#domain/cluster/diagnosis/rule-input.ts';
 
 export interface SurveyDeps<Value> {
   /** It may depend on the latest result. */

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { allOpenConnections, type Client } from '../../domain/cluster/model/client-list';
-import { err, ok } from '../../lib/result';
-import { StreamingFinder } from './finder';
+import { localMs } from '#domain/base/time.ts';
+import { allOpenConnections, type Client } from '#domain/cluster/model/client-list.ts';
+import { err, ok } from '#lib/result.ts';
+import { StreamingFinder } from './finder.ts';
 
 const listOf = (...names: readonly string[]) => {
   const clients = names.map((name) => ({ name, account: 'APP' }) as Client);

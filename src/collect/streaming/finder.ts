@@ -1,8 +1,8 @@
-import { allOpenConnections, type ClientList, type ClientQuery } from '../../domain/cluster/model/client-list';
-import type { PollFailure } from '../../domain/cluster/model/server-poll';
-import { clusterIdIn } from '../../domain/streaming/system/connection-name';
-import type { FoundSystem } from '../../domain/streaming/system/system';
-import type { Result } from '../../lib/result';
+import { allOpenConnections, type ClientList, type ClientQuery } from '#domain/cluster/model/client-list.ts';
+import type { PollFailure } from '#domain/cluster/model/server-poll.ts';
+import { clusterIdIn } from '#domain/streaming/system/connection-name.ts';
+import type { FoundSystem } from '#domain/streaming/system/system.ts';
+import type { Result } from '#lib/result.ts';
 
 type ListClients = (query: ClientQuery) => Promise<Result<ClientList, PollFailure>>;
 

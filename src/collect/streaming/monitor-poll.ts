@@ -1,10 +1,10 @@
-import { localMs, type DurationMs } from '../../domain/base/time';
-import type { ChannelReport, ConnectedClient } from '../../domain/streaming/system/channel';
-import type { ChannelListing, MonitoredServer, MonitorFacts } from '../../domain/streaming/system/facts';
-import { limitsOfChannel } from '../../domain/streaming/system/limits';
-import type { MonitorFailure } from '../../domain/streaming/system/system';
-import { err, ok, type Result } from '../../lib/result';
-import { requestMonitor } from '../../transport/monitor-request';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { ChannelReport, ConnectedClient } from '#domain/streaming/system/channel.ts';
+import type { ChannelListing, MonitoredServer, MonitorFacts } from '#domain/streaming/system/facts.ts';
+import { limitsOfChannel } from '#domain/streaming/system/limits.ts';
+import type { MonitorFailure } from '#domain/streaming/system/system.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { requestMonitor } from '#transport/monitor-request.ts';
 import {
   monitorPaths,
   readChannelPage,
@@ -13,8 +13,8 @@ import {
   readEmbeddedServer,
   readServerz,
   readStorez,
-} from '../../wire/streaming/monitoring';
-import { RepeatedPoll, type SourceDeps } from './repeated-poll';
+} from '#wire/streaming/monitoring.ts';
+import { RepeatedPoll, type SourceDeps } from './repeated-poll.ts';
 
 const period: DurationMs = 750;
 const periodIfFailing: DurationMs = 2000;

@@ -1,12 +1,12 @@
-import type { Cancel } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { ProcessFacts } from '../../domain/streaming/system/facts';
-import { withReports, type ListenerReport } from '../../domain/streaming/system/processes';
-import { err, ok, type Result } from '../../lib/result';
-import { subject } from '../../transport/subject';
-import type { Transport, TransportError } from '../../transport/transport';
-import { listenersBody, listenersPerPage, readListeners } from '../../wire/streaming/presence';
-import { RepeatedPoll, type SourceDeps } from './repeated-poll';
+import type { Cancel } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ProcessFacts } from '#domain/streaming/system/facts.ts';
+import { withReports, type ListenerReport } from '#domain/streaming/system/processes.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject } from '#transport/subject.ts';
+import type { Transport, TransportError } from '#transport/transport.ts';
+import { listenersBody, listenersPerPage, readListeners } from '#wire/streaming/presence.ts';
+import { RepeatedPoll, type SourceDeps } from './repeated-poll.ts';
 
 const period: DurationMs = 3000;
 const periodIfUnavailable: DurationMs = 60_000;

@@ -1,10 +1,10 @@
-import type { Cancel } from '../../domain/base/clock';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { HeartbeatFacts, PingFacts } from '../../domain/streaming/system/facts';
-import { anyToken, isToken, subject, tokens } from '../../transport/subject';
-import type { Reply, Transport } from '../../transport/transport';
-import { pingBody, readHeartbeat } from '../../wire/streaming/presence';
-import type { SourceDeps } from './repeated-poll';
+import type { Cancel } from '#domain/base/clock.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { HeartbeatFacts, PingFacts } from '#domain/streaming/system/facts.ts';
+import { anyToken, isToken, subject, tokens } from '#transport/subject.ts';
+import type { Reply, Transport } from '#transport/transport.ts';
+import { pingBody, readHeartbeat } from '#wire/streaming/presence.ts';
+import type { SourceDeps } from './repeated-poll.ts';
 
 const period: DurationMs = 500;
 /** Periods are counted instead of time, so that a stall of our own is not taken for a server's silence. */

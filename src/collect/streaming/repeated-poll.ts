@@ -1,5 +1,5 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** What the sources of one system share. */
 export interface SourceDeps {

@@ -1,9 +1,9 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { StreamingLinkFacts } from '../../domain/streaming/system/facts';
-import type { Result } from '../../lib/result';
-import { isAuthProblem } from '../../transport/connection-problem';
-import type { LinkProblem, Transport } from '../../transport/transport';
-import { RepeatedPoll, type SourceDeps } from './repeated-poll';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamingLinkFacts } from '#domain/streaming/system/facts.ts';
+import type { Result } from '#lib/result.ts';
+import { isAuthProblem } from '#transport/connection-problem.ts';
+import type { LinkProblem, Transport } from '#transport/transport.ts';
+import { RepeatedPoll, type SourceDeps } from './repeated-poll.ts';
 
 export interface StreamingLinkDeps extends SourceDeps {
   readonly dial: (signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;

@@ -1,7 +1,7 @@
-import type { ChannelReport, ConnectedClient } from '../../domain/streaming/system/channel';
-import type { MonitorFailure, StreamingSystem } from '../../domain/streaming/system/system';
-import type { Result } from '../../lib/result';
-import type { Transport } from '../../transport/transport';
+import type { ChannelReport, ConnectedClient } from '#domain/streaming/system/channel.ts';
+import type { MonitorFailure, StreamingSystem } from '#domain/streaming/system/system.ts';
+import type { Result } from '#lib/result.ts';
+import type { Transport } from '#transport/transport.ts';
 
 /** A connected NATS Streaming system, as a move uses it. */
 export interface StreamingSource {

@@ -1,19 +1,19 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import { assembleSystem, clusterIdOf } from '../../domain/streaming/system/assemble-system';
-import type { ChannelReport, ConnectedClient } from '../../domain/streaming/system/channel';
-import { discoverPrefixOf } from '../../domain/streaming/system/discover-prefix';
-import type { StreamingFacts } from '../../domain/streaming/system/facts';
-import type { MonitorFailure, StreamingSystem } from '../../domain/streaming/system/system';
-import { err, ok, type Result } from '../../lib/result';
-import { withTimeout } from '../../lib/waiting';
-import type { Transport } from '../../transport/transport';
-import { MonitorPoll } from './monitor-poll';
-import { ProcessPoll } from './process-poll';
-import { Pulse } from './pulse';
-import { StreamingLink, type StreamingLinkDeps } from './streaming-link';
-import type { StreamingSource } from './streaming-source';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import { assembleSystem, clusterIdOf } from '#domain/streaming/system/assemble-system.ts';
+import type { ChannelReport, ConnectedClient } from '#domain/streaming/system/channel.ts';
+import { discoverPrefixOf } from '#domain/streaming/system/discover-prefix.ts';
+import type { StreamingFacts } from '#domain/streaming/system/facts.ts';
+import type { MonitorFailure, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import type { Transport } from '#transport/transport.ts';
+import { MonitorPoll } from './monitor-poll.ts';
+import { ProcessPoll } from './process-poll.ts';
+import { Pulse } from './pulse.ts';
+import { StreamingLink, type StreamingLinkDeps } from './streaming-link.ts';
+import type { StreamingSource } from './streaming-source.ts';
 
 export interface SystemWatchDeps extends Pick<StreamingLinkDeps, 'dial' | 'onError'> {
   readonly address: StreamingAddress;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { replyOf } from '../../testing/command-session';
-import type { PipelineDeps } from '../deps';
-import { accountStreams, streamConsumers } from './account';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { replyOf } from '#testing/command-session.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { accountStreams, streamConsumers } from './account.ts';
 
 const place = { account: accountId('APP'), domain: domainName('') };
 const never = new AbortController().signal;

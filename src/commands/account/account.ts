@@ -1,11 +1,11 @@
-import type { AccountQueries } from '../../contract/contract';
-import { streamPlace } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import type { Family } from '../../wire/decoded';
-import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '../../wire/ops/account';
-import type { PipelineDeps } from '../deps';
-import { requestApi, type ApiAddress, type Queried } from './api-request';
+import type { AccountQueries } from '#contract/contract.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Family } from '#wire/decoded.ts';
+import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '#wire/ops/account.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { requestApi, type ApiAddress, type Queried } from './api-request.ts';
 
 /**
  * Servers wait 4 s for unresponsive leaders and then list them as missing (ms).

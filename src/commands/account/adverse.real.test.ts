@@ -1,16 +1,16 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterEach, beforeAll, afterAll, expect, it } from 'vitest';
-import { demoAccounts } from '../../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { Result } from '../../lib/result';
-import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
-import { operate } from '../../testing/engine/operate';
-import { createCommands } from '../create-commands';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Result } from '#lib/result.ts';
+import { clientPage, ended, follow, type ClientPage } from '#testing/engine/client-page.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const stream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const plain = { headers: [], id: null, lastSequence: null, lastSubjectSequence: null, ttl: null } as const;

@@ -1,13 +1,13 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { withoutPaths } from '../../domain/actions/commands/without-paths';
-import type { AccountId, DomainName, StreamAddress } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import { isToken } from '../../transport/subject';
-import type { TransportError } from '../../transport/transport';
-import type { Family, ReplyProblem } from '../../wire/decoded';
-import { streamReply } from '../../wire/ops/change';
-import type { PipelineDeps } from '../deps';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
+import type { AccountId, DomainName, StreamAddress } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isToken } from '#transport/subject.ts';
+import type { TransportError } from '#transport/transport.ts';
+import type { Family, ReplyProblem } from '#wire/decoded.ts';
+import { streamReply } from '#wire/ops/change.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 const deadline: DurationMs = 3000;

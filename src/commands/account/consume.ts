@@ -9,17 +9,17 @@ import {
   type FetchArgs,
   type FetchEnd,
   type FetchResult,
-} from '../../domain/account/consume';
-import { consumerPlace, streamPlace } from '../../domain/base/ids';
-import { serverMs, type DurationMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
-import type { Subject } from '../../transport/subject';
-import type { Transport } from '../../transport/transport';
-import type { PipelineDeps } from '../deps';
-import { failureOf, type Queried } from './api-request';
-import { clientFailure, ownConnection } from './own-connection';
-import { batchBytes } from '../messages/scan-forward';
+} from '#domain/account/consume.ts';
+import { consumerPlace, streamPlace } from '#domain/base/ids.ts';
+import { serverMs, type DurationMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '#transport/account-client.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { failureOf, type Queried } from './api-request.ts';
+import { clientFailure, ownConnection } from './own-connection.ts';
+import { batchBytes } from '#commands/messages/scan-forward.ts';
 
 /** The consumer leader confirms within about 10 ms (ms). */
 const settleDeadline: DurationMs = 5000;

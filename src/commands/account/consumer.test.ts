@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { commandSession, replyOf } from '../../testing/command-session';
-import { createCommands } from '../create-commands';
-import { requestConsumerInfo } from './consumer';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { requestConsumerInfo } from './consumer.ts';
 
 const consumer = consumerKey(streamKey(domainName(''), accountId('APP'), streamName('S')), consumerName('C'));
 const notFound = { error: { code: 404, err_code: 10014, description: 'consumer not found' } };

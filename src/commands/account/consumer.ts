@@ -1,9 +1,9 @@
-import type { ConsumerInfoResult } from '../../domain/account/consumer';
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { consumerInfoReply } from '../../wire/ops/consumer-info';
-import type { PipelineDeps } from '../deps';
-import { isRefusal, requestApi, type Queried } from './api-request';
+import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
+import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { isRefusal, requestApi, type Queried } from './api-request.ts';
 
 /**
  * Just under the half second by which servers delay an error that the leader may contradict (ms).

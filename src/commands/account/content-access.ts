@@ -1,13 +1,13 @@
-import type { ContentLease } from '../../domain/account/content-budget';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { conclaveClientName } from '../../domain/cluster/model/client-list';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from './api-request';
-import { batchBytes } from '../messages/scan-forward';
+import type { ContentLease } from '#domain/account/content-budget.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { conclaveClientName } from '#domain/cluster/model/client-list.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from './api-request.ts';
+import { batchBytes } from '#commands/messages/scan-forward.ts';
 
 /** A body is held about this often on its way: as received, decoded, encoded and compressed. */
 const copies = 4;

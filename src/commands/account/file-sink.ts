@@ -1,7 +1,7 @@
-import type { DownloadSource, QueryingPage } from '../../domain/account/querying-page';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { FileSink } from '../../domain/base/files';
-import { ok } from '../../lib/result';
+import type { DownloadSource, QueryingPage } from '#domain/account/querying-page.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { FileSink } from '#domain/base/files.ts';
+import { ok } from '#lib/result.ts';
 
 /** Bytes buffered in memory before they are handed to the browser as a Blob, which it may keep on disk. */
 const partSize = 8 * 1024 * 1024;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { FakeLinkClock } from '../../testing/fakes/fake-link';
-import type { PipelineDeps } from '../deps';
-import { readJob, startJob } from './job-ops';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { FakeLinkClock } from '#testing/fakes/fake-link.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { readJob, startJob } from './job-ops.ts';
 
 it('a job is known only to the page that started it', async () => {
   const never = new AbortController().signal;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { JobReport } from '../../domain/account/client-queries';
-import type { ConnectionState } from '../../domain/replies/observation';
-import { FakeLinkClock, settle } from '../../testing/fakes/fake-link';
-import type { Transport } from '../../transport/transport';
-import { Jobs, type JobContext } from './jobs';
+import type { JobReport } from '#domain/account/client-queries.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { FakeLinkClock, settle } from '#testing/fakes/fake-link.ts';
+import type { Transport } from '#transport/transport.ts';
+import { Jobs, type JobContext } from './jobs.ts';
 
 const never = new AbortController().signal;
 

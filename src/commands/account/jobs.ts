@@ -1,12 +1,12 @@
-import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/client-queries';
-import type { ContentLease } from '../../domain/account/content-budget';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { approximate } from '../../domain/base/count';
-import type { DurationMs } from '../../domain/base/time';
-import type { RunDriver, RunStatus } from '../../domain/runs/run';
-import { sleep } from '../../lib/waiting';
-import type { Transport } from '../../transport/transport';
-import type { CommandDeps } from '../deps';
+import type { JobEnd, JobId, JobReport, JobUpdate } from '#domain/account/client-queries.ts';
+import type { ContentLease } from '#domain/account/content-budget.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { RunDriver, RunStatus } from '#domain/runs/run.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { CommandDeps } from '#commands/deps.ts';
 
 /** A job that is not read for this long (ms) is stopped: its page has lost interest in it. */
 const expireAfter: DurationMs = 60_000;

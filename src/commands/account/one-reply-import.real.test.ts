@@ -1,13 +1,13 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { demoAccounts } from '../../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import type { MessagePage } from '../../domain/messages/reading/messages';
-import { operate } from '../../testing/engine/operate';
-import { keyOf } from '../../testing/engine/reading';
-import { createCommands } from '../create-commands';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { MessagePage } from '#domain/messages/reading/messages.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { keyOf } from '#testing/engine/reading.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 /** Common in existing configurations, which were written for single-reply requests. */
 describe('reading a stream through an import that lets one reply pass', () => {

@@ -1,12 +1,12 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { AccountStreams } from '../../domain/account/account';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { operate } from '../../testing/engine/operate';
-import { createCommands } from '../create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { AccountStreams } from '#domain/account/account.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 /** Enough for two pages. */
 const amount = 300;

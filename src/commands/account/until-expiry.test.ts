@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { FakeLink } from '../../testing/fakes/fake-link';
-import type { LinkProblemCode } from '../../transport/transport';
-import { untilExpiry } from './until-expiry';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { FakeLink } from '#testing/fakes/fake-link.ts';
+import type { LinkProblemCode } from '#transport/transport.ts';
+import { untilExpiry } from './until-expiry.ts';
 
 it.each<[LinkProblemCode, AccountQueryFailure | 'done', AccountQueryFailure | 'done']>([
   ['expiredCredentials', { kind: 'silent' }, { kind: 'connectionLost', isExpired: true }],

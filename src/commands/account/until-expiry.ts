@@ -1,5 +1,5 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { Transport } from '../../transport/transport';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Transport } from '#transport/transport.ts';
 
 /**
  * Runs a transfer that stays on the link it starts on. When that link's credentials expire after a renewal, the

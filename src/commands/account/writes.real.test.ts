@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import type { JobRequest } from '../../domain/account/client-queries';
-import { entryOf } from '../../domain/buckets/object-entry';
-import { auditLines } from '../../domain/actions/audit/entry';
-import { accountId, consumerKey, consumerName, serverName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { ended, follow, type ClientPage } from '../../testing/engine/client-page';
-import { appStream, publicationTo, writingWorld } from '../../testing/engine/writing-world';
-import { createCommands } from '../create-commands';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import type { JobRequest } from '#domain/account/client-queries.ts';
+import { entryOf } from '#domain/buckets/object-entry.ts';
+import { auditLines } from '#domain/actions/audit/entry.ts';
+import { accountId, consumerKey, consumerName, serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { ended, follow, type ClientPage } from '#testing/engine/client-page.ts';
+import { appStream, publicationTo, writingWorld } from '#testing/engine/writing-world.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const series = { body: 'secret {{n}}', headers: [], id: null, from: 1, count: 20, every: 0 };
 const finish = async ({ value }: ClientPage, job: JobRequest) => follow(value, await value('startJob', job), ended);

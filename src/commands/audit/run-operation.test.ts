@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { AuditPolicy } from '../../domain/session/installation/audit-target';
-import { err, ok, type Result } from '../../lib/result';
-import { replyOf } from '../../testing/command-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import type { PipelineDeps } from '../deps';
-import { runOperation } from './run-operation';
+import type { Operation } from '#contract/contract.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { AuditPolicy } from '#domain/session/installation/audit-target.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { replyOf } from '#testing/command-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { runOperation } from './run-operation.ts';
 
 type Trouble = 'none' | 'diskFull' | 'diskHangs' | 'noQuorum';
 

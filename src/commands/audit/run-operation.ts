@@ -1,14 +1,14 @@
-import { outcomeOfFailure, unconfirmed } from '../../contract/audit-rule';
-import { ruleOf, type Operation } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { AuditRefusal } from '../../domain/actions/audit/entry';
-import type { OpError } from '../../domain/session/access/errors';
-import { err, type Result } from '../../lib/result';
-import { lastUpdate } from '../account/job-ops';
-import type { PipelineDeps } from '../deps';
-import { openEntry } from './operation-entry';
-import { seriesEntry } from './series';
+import { outcomeOfFailure, unconfirmed } from '#contract/audit-rule.ts';
+import { ruleOf, type Operation } from '#contract/contract.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { AuditRefusal } from '#domain/actions/audit/entry.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { err, type Result } from '#lib/result.ts';
+import { lastUpdate } from '#commands/account/job-ops.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { openEntry } from './operation-entry.ts';
+import { seriesEntry } from './series.ts';
 
 export interface OperationCall<Value, Failure> {
   readonly name: Operation;

@@ -1,10 +1,10 @@
-import type { OperationEnding } from '../../contract/audit-rule';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
-import { compare } from '../../domain/base/count';
-import type { DurationMs } from '../../domain/base/time';
-import type { PipelineDeps } from '../deps';
-import { openEntry, type OpenEntry } from './operation-entry';
+import type { OperationEnding } from '#contract/audit-rule.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { AuditedOperation, OperationTally } from '#domain/actions/audit/operation.ts';
+import { compare } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { openEntry, type OpenEntry } from './operation-entry.ts';
 
 /** Each page's series that wait for their next request, by what they ask for. */
 const waiting = new WeakMap<QueryingPage, Map<string, WaitingSeries>>();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { backupJsonFile, dataFile, maxBackupBytes, type ChosenFile } from '../../domain/backups/backup';
-import { recordedBackup, recordedVersions, tarOf } from '../../testing/backups';
-import { checkData, openBackup, readBackup } from './backup-file';
+import { backupJsonFile, dataFile, maxBackupBytes, type ChosenFile } from '#domain/backups/backup.ts';
+import { recordedBackup, recordedVersions, tarOf } from '#testing/backups.ts';
+import { checkData, openBackup, readBackup } from './backup-file.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const never = new AbortController().signal;

@@ -1,18 +1,18 @@
-import type { AccountQueries } from '../../contract/contract';
-import { ArchiveCheck } from '../../domain/backups/archive-check';
-import type { ArchiveContents, ArchiveFormat } from '../../domain/backups/archive-reader';
+import type { AccountQueries } from '#contract/contract.ts';
+import { ArchiveCheck } from '#domain/backups/archive-check.ts';
+import type { ArchiveContents, ArchiveFormat } from '#domain/backups/archive-reader.ts';
 import {
   maxBackupBytes,
   maxBackupJsonBytes,
   type BackupFault,
   type BackupFolder,
   type ChosenFile,
-} from '../../domain/backups/backup';
-import type { FileSource } from '../../domain/base/files';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { err, ok, type Result } from '../../lib/result';
-import { descriptionFamily, type BackupDescription } from '../../wire/ops/backup';
-import { backupsAmong, partsOf } from './backup-folders';
+} from '#domain/backups/backup.ts';
+import type { FileSource } from '#domain/base/files.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { descriptionFamily, type BackupDescription } from '#wire/ops/backup.ts';
+import { backupsAmong, partsOf } from './backup-folders.ts';
 
 /** A selected backup, with its description parsed. */
 export interface BackupFile {

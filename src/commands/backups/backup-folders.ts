@@ -1,7 +1,7 @@
-import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/backups/backup';
-import { readTarHeader, tarBlock, tarPadding } from '../../domain/backups/tar';
-import type { FileSource } from '../../domain/base/files';
-import { err, ok, type Result } from '../../lib/result';
+import type { BackupFault, BackupFolder, ChosenFile } from '#domain/backups/backup.ts';
+import { readTarHeader, tarBlock, tarPadding } from '#domain/backups/tar.ts';
+import type { FileSource } from '#domain/base/files.ts';
+import { err, ok, type Result } from '#lib/result.ts';
 
 /** Maximum tar entries to inspect. Enough for an account with several thousand streams. */
 const maxTarEntries = 20_000;

@@ -1,4 +1,4 @@
-import { ArchiveCheck } from '../../domain/backups/archive-check';
+import { ArchiveCheck } from '#domain/backups/archive-check.ts';
 import {
   backupJsonFile,
   backupName,
@@ -7,27 +7,27 @@ import {
   type BackupArgs,
   type BackupFault,
   type BackupReport,
-} from '../../domain/backups/backup';
-import { tarBlock, tarHeader, tarPadding } from '../../domain/backups/tar';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import { withoutPaths } from '../../domain/actions/commands/without-paths';
-import type { FileSink, SinkFault } from '../../domain/base/files';
-import { streamPlace } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { isHeld } from '../../domain/handovers/consumers';
-import { err, ok, type Result } from '../../lib/result';
-import { receiveSnapshot, type SnapshotFault } from '../../transport/account-snapshot';
-import { isToken, subject as build, type Subject } from '../../transport/subject';
-import type { Transport } from '../../transport/transport';
-import { snapshotReply, type SnapshotResponse } from '../../wire/ops/backup';
-import type { PipelineDeps } from '../deps';
-import { failureOf, refusalOf } from '../account/api-request';
-import { withSink } from '../account/file-sink';
-import type { JobStarter } from '../account/jobs';
-import { ownConnection } from '../account/own-connection';
-import { untilExpiry } from '../account/until-expiry';
-import { isInHandover } from './unfit-backup';
+} from '#domain/backups/backup.ts';
+import { tarBlock, tarHeader, tarPadding } from '#domain/backups/tar.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
+import type { FileSink, SinkFault } from '#domain/base/files.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isHeld } from '#domain/handovers/consumers.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { receiveSnapshot, type SnapshotFault } from '#transport/account-snapshot.ts';
+import { isToken, subject as build, type Subject } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
+import { snapshotReply, type SnapshotResponse } from '#wire/ops/backup.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { failureOf, refusalOf } from '#commands/account/api-request.ts';
+import { withSink } from '#commands/account/file-sink.ts';
+import type { JobStarter } from '#commands/account/jobs.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import { untilExpiry } from '#commands/account/until-expiry.ts';
+import { isInHandover } from './unfit-backup.ts';
 
 /**
  * Deadline for the first response (ms). A server responds within about 10 ms, but before 2.15 it first scans all its

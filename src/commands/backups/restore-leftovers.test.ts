@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { serverMs } from '../../domain/base/time';
-import { replyOf, type CommandSessionOptions } from '../../testing/command-session';
-import { lost, newest, refusal, restoreOf, restoreSession } from '../../testing/restore-session';
-import { AccountConnections } from '../account-connections';
-import { createCommands } from '../create-commands';
-import { findRestoreLeftovers, removeRestoreLeftovers } from './restore-leftovers';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { replyOf, type CommandSessionOptions } from '#testing/command-session.ts';
+import { lost, newest, refusal, restoreOf, restoreSession } from '#testing/restore-session.ts';
+import { AccountConnections } from '#commands/account-connections.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { findRestoreLeftovers, removeRestoreLeftovers } from './restore-leftovers.ts';
 
 type World = Awaited<ReturnType<typeof restoreSession>>;
 const deleted = 'DELETE.SHELF';

@@ -1,24 +1,24 @@
-import type { RestoreReport } from '../../domain/backups/backup';
-import type { RestoreCommand } from '../../domain/backups/restore-draft';
+import type { RestoreReport } from '#domain/backups/backup.ts';
+import type { RestoreCommand } from '#domain/backups/restore-draft.ts';
 import {
   isPartialRestore,
   leftoversIn,
   restoredStream,
   type RestoreLeftovers,
-} from '../../domain/backups/restore-leftovers';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs, ServerMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { successReply } from '../../wire/ops/change';
-import { streamNamesPage } from '../../wire/stream-names';
-import { runAudited } from '../audited';
-import type { PipelineDeps } from '../deps';
-import { runPreflight } from '../preflight';
-import { planNow } from '../run';
-import { errorCodes, requestApi, type Queried } from '../account/api-request';
-import { isRestoring } from './restore-lock';
+} from '#domain/backups/restore-leftovers.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { successReply } from '#wire/ops/change.ts';
+import { streamNamesPage } from '#wire/stream-names.ts';
+import { runAudited } from '#commands/audited.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { runPreflight } from '#commands/preflight.ts';
+import { planNow } from '#commands/run.ts';
+import { errorCodes, requestApi, type Queried } from '#commands/account/api-request.ts';
+import { isRestoring } from './restore-lock.ts';
 
 type Left = NonNullable<RestoreReport['left']>;
 

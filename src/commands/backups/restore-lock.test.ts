@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { isRestoring, whileRestoring } from './restore-lock';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { isRestoring, whileRestoring } from './restore-lock.ts';
 
 const [big, other] = ['BIG', 'OTHER'].map((name) => streamKey(domainName(''), accountId('APP'), streamName(name)));
 if (big === undefined || other === undefined) throw new Error('no streams');
@@ -26,7 +26,7 @@ describe('a running restore', () => {
     browser({ query, request });
     const seen = await whileRestoring(session, big, async () => {
       vi.resetModules();
-      const next = await import('./restore-lock');
+      const next = await import('./restore-lock.ts');
       return [
         await isRestoring(session, big, page),
         await next.isRestoring(session, big, page),

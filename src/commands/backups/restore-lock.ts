@@ -1,6 +1,6 @@
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { StreamKey } from '../../domain/base/ids';
-import { withWebLock } from '../../lib/web-lock';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { withWebLock } from '#lib/web-lock.ts';
 
 /** Shared by all pages of the browser, and released when a page closes. `null` in an insecure context or in Node. */
 const webLocks = () => ('navigator' in globalThis && 'locks' in navigator ? navigator.locks : null);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RestoreReport } from '../../domain/backups/backup';
-import type { JobEnd } from '../../domain/account/client-queries';
-import { recordedBackup } from '../../testing/backups';
-import { failing, replyOf } from '../../testing/command-session';
+import type { RestoreReport } from '#domain/backups/backup.ts';
+import type { JobEnd } from '#domain/account/client-queries.ts';
+import { recordedBackup } from '#testing/backups.ts';
+import { failing, replyOf } from '#testing/command-session.ts';
 import {
   chosenBackup,
   emptyPayload,
@@ -12,12 +12,12 @@ import {
   restoreOf,
   restoreSession,
   type BeginRestore,
-} from '../../testing/restore-session';
-import type { TransportError } from '../../transport/transport';
-import { AccountConnections } from '../account-connections';
-import { createCommands } from '../create-commands';
-import { Jobs } from '../account/jobs';
-import { RestoreRun } from './restore-run';
+} from '#testing/restore-session.ts';
+import type { TransportError } from '#transport/transport.ts';
+import { AccountConnections } from '#commands/account-connections.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { Jobs } from '#commands/account/jobs.ts';
+import { RestoreRun } from './restore-run.ts';
 
 type World = Awaited<ReturnType<typeof prepared>>;
 type Files = Parameters<Awaited<ReturnType<typeof restoreSession>>['run']>[1];

@@ -1,11 +1,11 @@
-import type { RestoreArgs } from '../../domain/backups/backup';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { err, ok, type Result } from '../../lib/result';
-import type { PipelineDeps } from '../deps';
-import { asConfirmed } from '../audit-emergency';
-import type { JobStarter } from '../account/jobs';
-import { ownConnection } from '../account/own-connection';
-import { RestoreRun } from './restore-run';
+import type { RestoreArgs } from '#domain/backups/backup.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { asConfirmed } from '#commands/audit-emergency.ts';
+import type { JobStarter } from '#commands/account/jobs.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import { RestoreRun } from './restore-run.ts';
 
 /** Creates a stream from a backup, over its account's own connection. */
 export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Result<JobStarter, AccountQueryFailure> {

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { ArchiveCheck } from '../../domain/backups/archive-check';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { heldUntil } from '../../domain/handovers/consumers';
-import { closedSettings } from '../../domain/handovers/settings';
-import { recordedBackup, recordedVersions } from '../../testing/backups';
-import { aCluster } from '../../testing/builders';
-import { modelOf } from '../../testing/replay';
-import { restoreOf } from '../../testing/restore-session';
-import { restoreRefusal } from './unfit-backup';
+import { ArchiveCheck } from '#domain/backups/archive-check.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { heldUntil } from '#domain/handovers/consumers.ts';
+import { closedSettings } from '#domain/handovers/settings.ts';
+import { recordedBackup, recordedVersions } from '#testing/backups.ts';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { restoreOf } from '#testing/restore-session.ts';
+import { restoreRefusal } from './unfit-backup.ts';
 
 const shelf = { name: 'SHELF', subjects: ['shelf.>'], retention: 'limits', num_replicas: 3 };
 const copy = { ...shelf, name: 'COPY', subjects: ['COPY'] };

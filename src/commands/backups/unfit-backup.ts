@@ -1,12 +1,12 @@
 /** What keeps a stream from coming back from a backup as the applications know it. */
-import type { RefusalReason } from '../../domain/actions/commands/refusal';
-import type { RestoreCommand } from '../../domain/backups/restore-draft';
-import { isClosed } from '../../domain/base/closed-subject';
-import { streamKey, streamName } from '../../domain/base/ids';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { isHeld } from '../../domain/handovers/consumers';
-import { isMadeBy, objectIn, settingsIn, textsIn } from '../../domain/handovers/settings';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { RestoreCommand } from '#domain/backups/restore-draft.ts';
+import { isClosed } from '#domain/base/closed-subject.ts';
+import { streamKey, streamName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { isHeld } from '#domain/handovers/consumers.ts';
+import { isMadeBy, objectIn, settingsIn, textsIn } from '#domain/handovers/settings.ts';
 
 /** Whether a handover has closed the stream, or is filling it as a mirror. */
 export function isInHandover(stream: JsonObject): boolean {

@@ -1,19 +1,19 @@
-import { maxDownloadBytes } from '../../domain/buckets/buckets';
-import type { BucketArgs } from '../../domain/account/client-queries';
-import { isPlainToken } from '../../domain/buckets/object-entry';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { FileSink } from '../../domain/base/files';
-import { err, ok, type Result } from '../../lib/result';
-import { getObject } from '../../transport/account-download';
-import type { BucketAddress } from '../../transport/account-stores';
-import type { Transport } from '../../transport/transport';
-import type { PipelineDeps } from '../deps';
-import { withSink } from '../account/file-sink';
-import type { JobStarter } from '../account/jobs';
-import { entryAt, readRow, Transfer } from './objects';
-import { clientFailure, ownBucket } from '../account/own-connection';
-import { untilExpiry } from '../account/until-expiry';
+import { maxDownloadBytes } from '#domain/buckets/buckets.ts';
+import type { BucketArgs } from '#domain/account/client-queries.ts';
+import { isPlainToken } from '#domain/buckets/object-entry.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { FileSink } from '#domain/base/files.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { getObject } from '#transport/account-download.ts';
+import type { BucketAddress } from '#transport/account-stores.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { withSink } from '#commands/account/file-sink.ts';
+import type { JobStarter } from '#commands/account/jobs.ts';
+import { entryAt, readRow, Transfer } from './objects.ts';
+import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
+import { untilExpiry } from '#commands/account/until-expiry.ts';
 
 interface WantedObject {
   readonly entry: string;

@@ -1,14 +1,14 @@
-import { isKeyFilter } from '../../domain/buckets/buckets';
-import type { BucketArgs } from '../../domain/account/client-queries';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import { err, ok, type Result } from '../../lib/result';
-import type { Transport } from '../../transport/transport';
-import type { PipelineDeps } from '../deps';
-import { leaseFor } from '../account/content-access';
-import type { JobStarter } from '../account/jobs';
-import { WatchedKeys } from './watched-keys';
-import { ownBucket } from '../account/own-connection';
+import { isKeyFilter } from '#domain/buckets/buckets.ts';
+import type { BucketArgs } from '#domain/account/client-queries.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { leaseFor } from '#commands/account/content-access.ts';
+import type { JobStarter } from '#commands/account/jobs.ts';
+import { WatchedKeys } from './watched-keys.ts';
+import { ownBucket } from '#commands/account/own-connection.ts';
 
 /** The newest list of each bucket and pattern, which further pages may share. */
 const keyLists = new WeakMap<Transport, Map<string, WatchedKeys>>();

@@ -1,15 +1,15 @@
-import type { AccountQueries } from '../../contract/contract';
-import { isKey, type KeyEntry } from '../../domain/buckets/buckets';
-import type { KeyArgs, KeyWriteArgs } from '../../domain/account/client-queries';
-import { err, ok } from '../../lib/result';
-import { keyHistory as readHistory, withKeys, type StoredKey } from '../../transport/account-keys';
-import type { PipelineDeps } from '../deps';
-import { checkAcks } from '../plan-facts';
-import type { Queried } from '../account/api-request';
-import { mirrorRefusal } from './mirror-refusal';
-import { keyRowOf } from './watched-keys';
-import { clientFailure, ownBucket } from '../account/own-connection';
-import { batchBytes } from '../messages/scan-forward';
+import type { AccountQueries } from '#contract/contract.ts';
+import { isKey, type KeyEntry } from '#domain/buckets/buckets.ts';
+import type { KeyArgs, KeyWriteArgs } from '#domain/account/client-queries.ts';
+import { err, ok } from '#lib/result.ts';
+import { keyHistory as readHistory, withKeys, type StoredKey } from '#transport/account-keys.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { checkAcks } from '#commands/plan-facts.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { mirrorRefusal } from './mirror-refusal.ts';
+import { keyRowOf } from './watched-keys.ts';
+import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
+import { batchBytes } from '#commands/messages/scan-forward.ts';
 
 /** All revisions of a key that the bucket keeps, newest first. */
 export async function keyHistory(

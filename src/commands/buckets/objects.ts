@@ -5,20 +5,20 @@ import {
   type ObjectList,
   type ObjectRow,
   type TransferReport,
-} from '../../domain/buckets/buckets';
-import type { BucketArgs } from '../../domain/account/client-queries';
-import { entryOf, isPlainToken } from '../../domain/buckets/object-entry';
-import type { Count } from '../../domain/base/count';
-import type { FinishedFile, SinkFault } from '../../domain/base/files';
-import { err, ok } from '../../lib/result';
-import type { BucketAddress } from '../../transport/account-stores';
-import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';
-import type { Transport } from '../../transport/transport';
-import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from '../account/api-request';
-import { clientFailure, ownBucket, writableObjectStore } from '../account/own-connection';
-import { mirrorRefusal } from './mirror-refusal';
+} from '#domain/buckets/buckets.ts';
+import type { BucketArgs } from '#domain/account/client-queries.ts';
+import { entryOf, isPlainToken } from '#domain/buckets/object-entry.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
+import { err, ok } from '#lib/result.ts';
+import type { BucketAddress } from '#transport/account-stores.ts';
+import { listEntries, readEntry, replaceEntry } from '#transport/object-entries.ts';
+import type { Transport } from '#transport/transport.ts';
+import { objectInfo, type ObjectInfo } from '#wire/ops/object-info.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { clientFailure, ownBucket, writableObjectStore } from '#commands/account/own-connection.ts';
+import { mirrorRefusal } from './mirror-refusal.ts';
 
 /** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
 export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Queried<ObjectList> {

@@ -1,6 +1,6 @@
-import { maxEntryBytes, maxObjects } from '../../domain/buckets/buckets';
-import type { BucketArgs } from '../../domain/account/client-queries';
-import { isPlainToken } from '../../domain/buckets/object-entry';
+import { maxEntryBytes, maxObjects } from '#domain/buckets/buckets.ts';
+import type { BucketArgs } from '#domain/account/client-queries.ts';
+import { isPlainToken } from '#domain/buckets/object-entry.ts';
 import {
   chunkTotalsOf,
   isIdleLongEnough,
@@ -8,19 +8,19 @@ import {
   totalChunkBytes,
   type OrphanedChunks,
   type UploadChunks,
-} from '../../domain/buckets/orphaned-chunks';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import { chunksSubject, listEntries } from '../../transport/object-entries';
-import { objectInfo } from '../../wire/ops/object-info';
-import { storeSubjectsReply } from '../../wire/ops/stream-content';
-import { requestMessageHead } from '../asset-preflight';
-import type { PipelineDeps } from '../deps';
-import { serverTime } from '../preflight';
-import { isRefusal, requestStreamInfo, type Queried } from '../account/api-request';
-import { clientFailure, ownBucket } from '../account/own-connection';
-import { purgeChunks } from './purge-chunks';
+} from '#domain/buckets/orphaned-chunks.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import { chunksSubject, listEntries } from '#transport/object-entries.ts';
+import { objectInfo } from '#wire/ops/object-info.ts';
+import { storeSubjectsReply } from '#wire/ops/stream-content.ts';
+import { requestMessageHead } from '#commands/asset-preflight.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { serverTime } from '#commands/preflight.ts';
+import { isRefusal, requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
+import { purgeChunks } from './purge-chunks.ts';
 
 /** Maximum uploads to measure at a time. The first and last chunk of each are read. */
 const maxUploads = 100;

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { commandSession, replyOf } from '../../testing/command-session';
-import { AccountConnections } from '../account-connections';
-import { createCommands } from '../create-commands';
-import type { PipelineDeps } from '../deps';
-import { cleanUpChunks, purgeChunks } from './purge-chunks';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { AccountConnections } from '#commands/account-connections.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { cleanUpChunks, purgeChunks } from './purge-chunks.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const chunks = { kind: 'streamPurge', stream, filter: 'S.x', upToSequence: null, keep: null } as const;
 
 async function broken() {
   // Preload the configuration code. The first pre-flight check would import it while the fake clock keeps running.
-  await import('../asset-preflight');
+  await import('#commands/asset-preflight.ts');
   const given: PipelineDeps[] = [];
   const session = await commandSession((deps) => {
     given.push({ ...deps, senders: new AccountConnections(deps) });

@@ -1,12 +1,12 @@
-import type { LeftoverChunks } from '../../domain/buckets/buckets';
-import type { Command } from '../../domain/actions/commands/command';
-import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
-import type { DurationMs } from '../../domain/base/time';
-import { sleep } from '../../lib/waiting';
-import type { Transport } from '../../transport/transport';
-import { runAudited } from '../audited';
-import type { PipelineDeps } from '../deps';
-import { planUnattended, runCommand } from '../run';
+import type { LeftoverChunks } from '#domain/buckets/buckets.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { Transport } from '#transport/transport.ts';
+import { runAudited } from '#commands/audited.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { planUnattended, runCommand } from '#commands/run.ts';
 
 type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 

@@ -1,17 +1,17 @@
-import type { BucketArgs, UploadArgs } from '../../domain/account/client-queries';
-import { entryOf } from '../../domain/buckets/object-entry';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { ok, type Result } from '../../lib/result';
-import { putObject } from '../../transport/account-objects';
-import type { BucketAddress } from '../../transport/account-stores';
-import type { Transport } from '../../transport/transport';
-import type { PipelineDeps } from '../deps';
-import type { JobStarter } from '../account/jobs';
-import { mirrorRefusal } from './mirror-refusal';
-import { entryAt, readRow, rowOf, Transfer } from './objects';
-import { clientFailure, writableObjectStore } from '../account/own-connection';
-import { cleanUpChunks } from './purge-chunks';
-import { untilExpiry } from '../account/until-expiry';
+import type { BucketArgs, UploadArgs } from '#domain/account/client-queries.ts';
+import { entryOf } from '#domain/buckets/object-entry.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { putObject } from '#transport/account-objects.ts';
+import type { BucketAddress } from '#transport/account-stores.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { JobStarter } from '#commands/account/jobs.ts';
+import { mirrorRefusal } from './mirror-refusal.ts';
+import { entryAt, readRow, rowOf, Transfer } from './objects.ts';
+import { clientFailure, writableObjectStore } from '#commands/account/own-connection.ts';
+import { cleanUpChunks } from './purge-chunks.ts';
+import { untilExpiry } from '#commands/account/until-expiry.ts';
 
 /** Uploads a file to a store. An interrupted upload leaves nothing behind, provided the store can be reached. */
 export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryFailure> {

@@ -1,16 +1,16 @@
-import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '../../domain/buckets/buckets';
-import type { ContentLease, OverBudget } from '../../domain/account/content-budget';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { Clock } from '../../domain/base/clock';
-import { serverMs } from '../../domain/base/time';
-import { patternMatches } from '../../domain/session/access/rights';
-import { ok } from '../../lib/result';
-import { operationOf, watchKeys, type StoredKey } from '../../transport/account-keys';
-import { onAbort } from '../../transport/listeners';
-import { memoryFor } from '../account/content-access';
-import { firstRevision } from '../account/jobs';
-import { clientFailure, type OwnBucket } from '../account/own-connection';
-import { batchBytes } from '../messages/scan-forward';
+import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '#domain/buckets/buckets.ts';
+import type { ContentLease, OverBudget } from '#domain/account/content-budget.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { patternMatches } from '#domain/session/access/rights.ts';
+import { ok } from '#lib/result.ts';
+import { operationOf, watchKeys, type StoredKey } from '#transport/account-keys.ts';
+import { onAbort } from '#transport/listeners.ts';
+import { memoryFor } from '#commands/account/content-access.ts';
+import { firstRevision } from '#commands/account/jobs.ts';
+import { clientFailure, type OwnBucket } from '#commands/account/own-connection.ts';
+import { batchBytes } from '#commands/messages/scan-forward.ts';
 
 /** Maximum rows per response. More at once would make the page stutter. */
 const maxChangedRows = 5000;

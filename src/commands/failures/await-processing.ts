@@ -1,8 +1,8 @@
-import { streamPlace } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { isFailure, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isFailure, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /** Together they last as long as the regular poll of consumers, which tells of slower workers (ms). */
 const pauses: readonly DurationMs[] = [200, 600, 1200, 2000, 4000, 7000];

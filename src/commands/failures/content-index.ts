@@ -1,19 +1,19 @@
-import type { ContentLease, OverBudget } from '../../domain/account/content-budget';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { deepEqual } from '../../domain/base/equality';
-import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import type { ReplayTarget } from '../../domain/failures/resend';
-import type { TrackedMessage } from '../../domain/failures/tracked-message';
-import { textFinder } from '../../domain/messages/bodies/find-text';
-import { groupedOnce } from '../../lib/grouped-once';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { leaseFor, memoryFor, readBatch, type ContentAsker } from '../account/content-access';
-import type { PipelineDeps } from '../deps';
-import { containsText } from '../messages/message-search';
-import { batchBytes } from '../messages/scan-forward';
-import { readEach, readTracked, sizeOf, targetSubject } from './read-messages';
+import type { ContentLease, OverBudget } from '#domain/account/content-budget.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { ReplayTarget } from '#domain/failures/resend.ts';
+import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { textFinder } from '#domain/messages/bodies/find-text.ts';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { leaseFor, memoryFor, readBatch, type ContentAsker } from '#commands/account/content-access.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { containsText } from '#commands/messages/message-search.ts';
+import { batchBytes } from '#commands/messages/scan-forward.ts';
+import { readEach, readTracked, sizeOf, targetSubject } from './read-messages.ts';
 
 /** One request reads no longer than this, and the page asks again for the rest (ms). */
 export const readingTime: DurationMs = 700;

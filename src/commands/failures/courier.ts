@@ -1,20 +1,20 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { add } from '../../domain/base/count';
-import { consumerKey, consumerName, streamPlace, type StreamAddress } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { courierPrefix } from '../../domain/cluster/verification/readers';
-import type { ConsumerConfig } from '../../domain/config/consumer/fields';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { SentAttempt, TrackedMessage } from '../../domain/failures/tracked-message';
-import { isRecord } from '../../lib/is-record';
-import { ok } from '../../lib/result';
-import { nativeOf, publishOver } from '../../transport/account-client';
-import { overhear } from '../../transport/account-overhear';
-import { anyTail, anyToken, subject, type Subject } from '../../transport/subject';
-import type { Transport, Unsubscribe } from '../../transport/transport';
-import { changeApi, failureOf, isRefusal, type Queried } from '../account/api-request';
-import { requestConsumerInfo } from '../account/consumer';
-import type { PipelineDeps } from '../deps';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { add } from '#domain/base/count.ts';
+import { consumerKey, consumerName, streamPlace, type StreamAddress } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { courierPrefix } from '#domain/cluster/verification/readers.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { SentAttempt, TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { ok } from '#lib/result.ts';
+import { nativeOf, publishOver } from '#transport/account-client.ts';
+import { overhear } from '#transport/account-overhear.ts';
+import { anyTail, anyToken, subject, type Subject } from '#transport/subject.ts';
+import type { Transport, Unsubscribe } from '#transport/transport.ts';
+import { changeApi, failureOf, isRefusal, type Queried } from '#commands/account/api-request.ts';
+import { requestConsumerInfo } from '#commands/account/consumer.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /** If Conclave stops, a courier can tell for this long what has become of its message (ms). */
 const lifetime: DurationMs = 3_600_000;

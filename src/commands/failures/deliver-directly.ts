@@ -1,16 +1,16 @@
-import type { DurationMs } from '../../domain/base/time';
-import { longestWait } from '../../domain/cluster/model/consumer-plan';
-import type { ResendTrouble } from '../../domain/failures/resend';
-import { isSent, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { sleep } from '../../lib/waiting';
-import type { Subject } from '../../transport/subject';
-import type { Transport } from '../../transport/transport';
-import { ownConnection } from '../account/own-connection';
-import type { PipelineDeps } from '../deps';
-import { Courier, type CourierReport } from './courier';
-import { hireCouriers, type DirectDelivery } from './hire-couriers';
-import { note, noteUnsent, type RunContext } from './run-context';
-import type { WorkerWatch } from './workers';
+import type { DurationMs } from '#domain/base/time.ts';
+import { longestWait } from '#domain/cluster/model/consumer-plan.ts';
+import type { ResendTrouble } from '#domain/failures/resend.ts';
+import { isSent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Transport } from '#transport/transport.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { Courier, type CourierReport } from './courier.ts';
+import { hireCouriers, type DirectDelivery } from './hire-couriers.ts';
+import { note, noteUnsent, type RunContext } from './run-context.ts';
+import type { WorkerWatch } from './workers.ts';
 
 /** Between two questions to the couriers whose workers have not answered (ms). */
 const askPeriod: DurationMs = 1000;

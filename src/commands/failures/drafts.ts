@@ -1,28 +1,28 @@
-import { add, compare, type Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { isOpen } from '../../domain/cluster/model/failure-state';
-import type { RoutedMessage } from '../../domain/failures/choose-way';
-import { isKeptMessage } from '../../domain/failures/copy-headers';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import { hasContents, selectedOf, type FailureSelection } from '../../domain/failures/listing';
-import type { ReplayTarget, ResendPlanning, ResendSource, ResendTrouble } from '../../domain/failures/resend';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { isOpen } from '#domain/cluster/model/failure-state.ts';
+import type { RoutedMessage } from '#domain/failures/choose-way.ts';
+import { isKeptMessage } from '#domain/failures/copy-headers.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import { hasContents, selectedOf, type FailureSelection } from '#domain/failures/listing.ts';
+import type { ReplayTarget, ResendPlanning, ResendSource, ResendTrouble } from '#domain/failures/resend.ts';
 import {
   awaitsCopy,
   isDueForRemoval,
   isFailure,
   isUnsent,
   type TrackedMessage,
-} from '../../domain/failures/tracked-message';
-import { sequencesBefore } from '../../domain/messages/reading/message-search';
-import { ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { Queried } from '../account/api-request';
-import { readBatch, type ContentAsker } from '../account/content-access';
-import type { PipelineDeps } from '../deps';
-import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
-import { readingTime, type ContentIndex, type Probe } from './content-index';
-import { CopySearch } from './copy-search';
-import { readAt, readEach, sizeOf, targetSubject } from './read-messages';
+} from '#domain/failures/tracked-message.ts';
+import { sequencesBefore } from '#domain/messages/reading/message-search.ts';
+import { ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { readBatch, type ContentAsker } from '#commands/account/content-access.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { batchBytes, leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';
+import { readingTime, type ContentIndex, type Probe } from './content-index.ts';
+import { CopySearch } from './copy-search.ts';
+import { readAt, readEach, sizeOf, targetSubject } from './read-messages.ts';
 
 /** A message that a plan is about. One of a replay is not tracked before its run starts. */
 export interface DraftItem {

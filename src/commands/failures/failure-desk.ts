@@ -1,35 +1,35 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { CommandPort, Outcome } from '../../domain/actions/commands/command';
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { jsonText } from '../../domain/config/schema/json-text';
-import { streamRequest } from '../../domain/config/stream/wire';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { CommandPort, Outcome } from '#domain/actions/commands/command.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
 import {
   isKeepStreamFor,
   keepStreamConfig,
   keepStreamOf,
   type KeepLimits,
   type KeepOutcome,
-} from '../../domain/failures/keep-stream';
-import type { FailurePreview, FailurePreviews, ReadContents } from '../../domain/failures/listing';
-import type { ResendPlanning, ResendRequest, ResendTrouble } from '../../domain/failures/resend';
-import type { TrackedMessage } from '../../domain/failures/tracked-message';
-import { startOf } from '../../domain/messages/bodies/body-start';
-import { previewOf } from '../../domain/messages/bodies/preview';
-import { type SequenceRange, fieldsOf } from '../../domain/messages/reading/messages';
-import type { Result } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { Queried } from '../account/api-request';
-import { readBatch } from '../account/content-access';
-import type { FailureHost, PipelineDeps } from '../deps';
-import { Keeper } from './keeper';
-import { PageReadings } from './page-readings';
-import { readAdvisories } from './read-advisories';
-import { readEach, readTracked } from './read-messages';
-import { Resender } from './resender';
-import { WorkerWatch } from './workers';
+} from '#domain/failures/keep-stream.ts';
+import type { FailurePreview, FailurePreviews, ReadContents } from '#domain/failures/listing.ts';
+import type { ResendPlanning, ResendRequest, ResendTrouble } from '#domain/failures/resend.ts';
+import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { startOf } from '#domain/messages/bodies/body-start.ts';
+import { previewOf } from '#domain/messages/bodies/preview.ts';
+import { type SequenceRange, fieldsOf } from '#domain/messages/reading/messages.ts';
+import type { Result } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { readBatch } from '#commands/account/content-access.ts';
+import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
+import { Keeper } from './keeper.ts';
+import { PageReadings } from './page-readings.ts';
+import { readAdvisories } from './read-advisories.ts';
+import { readEach, readTracked } from './read-messages.ts';
+import { Resender } from './resender.ts';
+import { WorkerWatch } from './workers.ts';
 
 export interface DeskParts {
   readonly deps: PipelineDeps;

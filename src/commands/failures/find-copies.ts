@@ -1,16 +1,16 @@
-import { add, approximate, compare, min, subtract, type Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import { copyIdOf, headerValue } from '../../domain/failures/copy-headers';
-import { isSent, type SentAttempt, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { groupedOnce } from '../../lib/grouped-once';
-import { err, ok } from '../../lib/result';
-import { streamDetailReply } from '../../wire/ops/stream-detail';
-import { requestStreamInfo, type Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
-import { note, type RunContext } from './run-context';
+import { add, approximate, compare, min, subtract, type Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { copyIdOf, headerValue } from '#domain/failures/copy-headers.ts';
+import { isSent, type SentAttempt, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import { err, ok } from '#lib/result.ts';
+import { streamDetailReply } from '#wire/ops/stream-detail.ts';
+import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { batchBytes, leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';
+import { note, type RunContext } from './run-context.ts';
 
 /**
  * Whether a copy without an acknowledgement has arrived can be settled in two ways. While the stream remembers the copy's

@@ -1,18 +1,18 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { subtract } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { localMs, type DurationMs } from '../../domain/base/time';
-import { placeOfContents } from '../../domain/failures/keep-stream';
-import type { DestinationConsumer } from '../../domain/failures/routing';
-import { isSent, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { err, ok, type Result } from '../../lib/result';
-import { withTimeout } from '../../lib/waiting';
-import { consumerStatePage } from '../../wire/ops/account';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { pages } from '../account/account';
-import { Courier, courierNameOf, messageIdOf, removeCourier } from './courier';
-import { readAt } from './read-messages';
-import type { RunContext } from './run-context';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { subtract } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { placeOfContents } from '#domain/failures/keep-stream.ts';
+import type { DestinationConsumer } from '#domain/failures/routing.ts';
+import { isSent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import { consumerStatePage } from '#wire/ops/account.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { pages } from '#commands/account/account.ts';
+import { Courier, courierNameOf, messageIdOf, removeCourier } from './courier.ts';
+import { readAt } from './read-messages.ts';
+import type { RunContext } from './run-context.ts';
 
 /** One message to give to a worker of the consumer that has failed it. */
 export interface DirectDelivery {

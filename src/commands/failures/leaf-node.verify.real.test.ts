@@ -1,15 +1,15 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { clientPage } from '../../testing/engine/client-page';
-import { failureQuery, startEchoWorker } from '../../testing/engine/failing';
-import { operate } from '../../testing/engine/operate';
-import { valueOf } from '../../testing/nats-home';
-import { createCommands } from '../create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { clientPage } from '#testing/engine/client-page.ts';
+import { failureQuery, startEchoWorker } from '#testing/engine/failing.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 describeLines('2.12')('keeping the failed messages of a leaf node on nats-server %s', (line) => {
   let cluster: Cluster;

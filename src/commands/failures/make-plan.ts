@@ -1,15 +1,15 @@
-import { accountInKey, type ConsumerKey } from '../../domain/base/ids';
-import { isOpen } from '../../domain/cluster/model/failure-state';
-import { basisOf } from '../../domain/failures/agreement';
-import type { DirectOffer, ResendChoices, ResendPlan, ResendTrouble } from '../../domain/failures/resend';
-import { countPlan, type PlannedMessage } from '../../domain/failures/resend-plan';
-import type { DestinationConsumer } from '../../domain/failures/routing';
-import { isDueForRemoval, isUnsent } from '../../domain/failures/tracked-message';
-import { ok, type Result } from '../../lib/result';
-import type { FailureHost, PipelineDeps } from '../deps';
-import { Destinations } from './destinations';
-import type { DraftState } from './drafts';
-import type { WorkerWatch } from './workers';
+import { accountInKey, type ConsumerKey } from '#domain/base/ids.ts';
+import { isOpen } from '#domain/cluster/model/failure-state.ts';
+import { basisOf } from '#domain/failures/agreement.ts';
+import type { DirectOffer, ResendChoices, ResendPlan, ResendTrouble } from '#domain/failures/resend.ts';
+import { countPlan, type PlannedMessage } from '#domain/failures/resend-plan.ts';
+import type { DestinationConsumer } from '#domain/failures/routing.ts';
+import { isDueForRemoval, isUnsent } from '#domain/failures/tracked-message.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
+import { Destinations } from './destinations.ts';
+import type { DraftState } from './drafts.ts';
+import type { WorkerWatch } from './workers.ts';
 
 export interface PlanContext {
   readonly deps: PipelineDeps;

@@ -1,15 +1,15 @@
-import { compare, type Count } from '../../domain/base/count';
-import { consumerPlace, streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import { filtersOf, nameOfConsumer } from '../../domain/config/consumer/fields';
-import { covers } from '../../domain/config/removal/interest';
-import { isOfEarlierStream } from '../../domain/failures/follow-model';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import { awaitsCopy, type SentAttempt, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { ok } from '../../lib/result';
-import type { Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { listConsumerStates } from '../stored-messages';
+import { compare, type Count } from '#domain/base/count.ts';
+import { consumerPlace, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { filtersOf, nameOfConsumer } from '#domain/config/consumer/fields.ts';
+import { covers } from '#domain/config/removal/interest.ts';
+import { isOfEarlierStream } from '#domain/failures/follow-model.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import { awaitsCopy, type SentAttempt, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { ok } from '#lib/result.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { listConsumerStates } from '#commands/stored-messages.ts';
 
 /** A message that a stream has stored in place of earlier ones of its own, and that no run of this ledger has sent. */
 export interface StoredCopy {

@@ -1,13 +1,13 @@
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { Cancel } from '../../domain/base/clock';
-import type { StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import { Serial } from '../../lib/serial';
-import type { PipelineDeps } from '../deps';
-import { ContentIndex } from './content-index';
-import type { CopySearch } from './copy-search';
-import type { ResendDraft } from './drafts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { Cancel } from '#domain/base/clock.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import { Serial } from '#lib/serial.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { ContentIndex } from './content-index.ts';
+import type { CopySearch } from './copy-search.ts';
+import type { ResendDraft } from './drafts.ts';
 
 /** How long what a page has had read is kept after its last request (ms). */
 const keptFor: DurationMs = 120_000;

@@ -1,10 +1,10 @@
-import { min, type Count } from '../../domain/base/count';
-import type { LocalMs } from '../../domain/base/time';
-import { isOpen } from '../../domain/cluster/model/failure-state';
-import { copyIdOf, resentHeaders } from '../../domain/failures/copy-headers';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import type { ResendTrouble } from '../../domain/failures/resend';
-import type { PublishDestination } from '../../domain/failures/routing';
+import { min, type Count } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isOpen } from '#domain/cluster/model/failure-state.ts';
+import { copyIdOf, resentHeaders } from '#domain/failures/copy-headers.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { PublishDestination } from '#domain/failures/routing.ts';
 import {
   isFailure,
   isSent,
@@ -12,15 +12,15 @@ import {
   type SentAttempt,
   type SkipReason,
   type TrackedMessage,
-} from '../../domain/failures/tracked-message';
-import { publicationHeaders, type Publication } from '../../domain/publishing/publish';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { Queried } from '../account/api-request';
-import { ownConnection } from '../account/own-connection';
-import { canHarm, countHarmless } from '../publishing/harmless';
-import { send } from '../publishing/publish';
-import { note, noteUnsent, type RunContext } from './run-context';
+} from '#domain/failures/tracked-message.ts';
+import { publicationHeaders, type Publication } from '#domain/publishing/publish.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import { canHarm, countHarmless } from '#commands/publishing/harmless.ts';
+import { send } from '#commands/publishing/publish.ts';
+import { note, noteUnsent, type RunContext } from './run-context.ts';
 
 /** One copy to publish. */
 export interface Copy {

@@ -1,17 +1,17 @@
-import { add, type Count } from '../../domain/base/count';
-import { consumerKey, streamKey, streamPlace } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isReader } from '../../domain/cluster/verification/readers';
-import { advisoryFilterOf } from '../../domain/failures/advisory-streams';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import type { SequenceRange } from '../../domain/messages/reading/messages';
-import { ok } from '../../lib/result';
-import { accountEvents } from '../../wire/client-event';
-import type { Queried } from '../account/api-request';
-import { readBatch, unasked } from '../account/content-access';
-import type { PipelineDeps } from '../deps';
-import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
+import { add, type Count } from '#domain/base/count.ts';
+import { consumerKey, streamKey, streamPlace } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isReader } from '#domain/cluster/verification/readers.ts';
+import { advisoryFilterOf } from '#domain/failures/advisory-streams.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { SequenceRange } from '#domain/messages/reading/messages.ts';
+import { ok } from '#lib/result.ts';
+import { accountEvents } from '#wire/client-event.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { readBatch, unasked } from '#commands/account/content-access.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { batchBytes, leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';
 
 const events = accountEvents(() => null);
 

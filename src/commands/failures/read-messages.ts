@@ -1,18 +1,18 @@
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { headerValue } from '../../domain/failures/copy-headers';
-import { maxClockSkew } from '../../domain/failures/follow-model';
-import { isKeptCopyOf, keepStreamOf } from '../../domain/failures/keep-stream';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import type { ReplayTarget } from '../../domain/failures/resend';
-import type { TrackedMessage } from '../../domain/failures/tracked-message';
-import { ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { isRefusal, type Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { getMessage } from '../messages/message';
-import { mayCloseLink } from '../messages/request-message';
-import { batchBytes } from '../messages/scan-forward';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { headerValue } from '#domain/failures/copy-headers.ts';
+import { maxClockSkew } from '#domain/failures/follow-model.ts';
+import { isKeptCopyOf, keepStreamOf } from '#domain/failures/keep-stream.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { ReplayTarget } from '#domain/failures/resend.ts';
+import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { isRefusal, type Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { getMessage } from '#commands/messages/message.ts';
+import { mayCloseLink } from '#commands/messages/request-message.ts';
+import { batchBytes } from '#commands/messages/scan-forward.ts';
 
 /** Requests that are on their way at one time. Fewer, if the messages are large. */
 const maxParallel = 32;

@@ -1,11 +1,11 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { streamPlace } from '../../domain/base/ids';
-import type { ResendTrouble } from '../../domain/failures/resend';
-import { isDueForRemoval, isSent, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { ok } from '../../lib/result';
-import { changeApi, type Queried } from '../account/api-request';
-import { readAt } from './read-messages';
-import type { RunContext } from './run-context';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { ResendTrouble } from '#domain/failures/resend.ts';
+import { isDueForRemoval, isSent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { ok } from '#lib/result.ts';
+import { changeApi, type Queried } from '#commands/account/api-request.ts';
+import { readAt } from './read-messages.ts';
+import type { RunContext } from './run-context.ts';
 
 /** The stream does not have the sequence, or no longer has the message. */
 const isGoneAlready = (failure: AccountQueryFailure) =>

@@ -1,18 +1,18 @@
 import { headers, type JsMsg } from 'nats.ws';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { consumerKey, consumerName } from '../../domain/base/ids';
-import { allFailures } from '../../domain/failures/listing';
-import type { ReplayTarget } from '../../domain/failures/resend';
-import { draftFrom, republicationOf } from '../../domain/publishing/republish';
-import type { RunState } from '../../domain/runs/run';
-import { ask } from '../../testing/engine/reading';
-import type { TestPage } from '../../testing/engine/test-page';
-import { appStream, publicationTo, writingWorld } from '../../testing/engine/writing-world';
-import { retryingPublishOptions } from '../../testing/new-stream';
-import { failuresOf, isOfferKnown, resendSteps, type CallOperation } from '../../testing/resend/resend-steps';
-import { createCommands } from '../create-commands';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import { allFailures } from '#domain/failures/listing.ts';
+import type { ReplayTarget } from '#domain/failures/resend.ts';
+import { draftFrom, republicationOf } from '#domain/publishing/republish.ts';
+import type { RunState } from '#domain/runs/run.ts';
+import { ask } from '#testing/engine/reading.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { appStream, publicationTo, writingWorld } from '#testing/engine/writing-world.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { failuresOf, isOfferKnown, resendSteps, type CallOperation } from '#testing/resend/resend-steps.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const workerConfig = (name: string) => ({ durable_name: name, ack_policy: 'explicit', max_deliver: 1 });
 

@@ -1,9 +1,9 @@
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { AuditedOperation } from '../../domain/actions/audit/operation';
-import { compare } from '../../domain/base/count';
-import { accountInKey, type StreamKey } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { FailureLedger } from '../../domain/failures/ledger';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { AuditedOperation } from '#domain/actions/audit/operation.ts';
+import { compare } from '#domain/base/count.ts';
+import { accountInKey, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
 import {
   maxReplayedMessages,
   type ResendPlan,
@@ -12,22 +12,22 @@ import {
   type ResendSource,
   type ResendTask,
   type ResendTrouble,
-} from '../../domain/failures/resend';
-import { isDueForRemoval, isSent, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { phaseOfRun, type Run } from '../../domain/runs/run';
-import { compareNames } from '../../lib/compare-names';
-import { plainJson } from '../../lib/plain-json';
-import { randomId } from '../../lib/random-id';
-import { err, ok, type Result } from '../../lib/result';
-import { openEntry } from '../audit/operation-entry';
-import type { FailureHost, PipelineDeps } from '../deps';
-import { awaitProcessing } from './await-processing';
-import { failuresDraft, replayDraft, restDraft, type ResendDraft, type DraftItem } from './drafts';
-import { makePlan } from './make-plan';
-import type { PageReading, PageReadings } from './page-readings';
-import { ResendRun } from './resend-run';
-import type { RunOrder } from './send-batch';
-import type { WorkerWatch } from './workers';
+} from '#domain/failures/resend.ts';
+import { isDueForRemoval, isSent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { phaseOfRun, type Run } from '#domain/runs/run.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { openEntry } from '#commands/audit/operation-entry.ts';
+import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
+import { awaitProcessing } from './await-processing.ts';
+import { failuresDraft, replayDraft, restDraft, type ResendDraft, type DraftItem } from './drafts.ts';
+import { makePlan } from './make-plan.ts';
+import type { PageReading, PageReadings } from './page-readings.ts';
+import { ResendRun } from './resend-run.ts';
+import type { RunOrder } from './send-batch.ts';
+import type { WorkerWatch } from './workers.ts';
 
 type Planned =
   | Exclude<ResendPlanning, { readonly kind: 'ready' }>

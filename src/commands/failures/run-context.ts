@@ -1,8 +1,8 @@
-import type { StreamKey } from '../../domain/base/ids';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import type { ResendTrouble } from '../../domain/failures/resend';
-import { isSent, type SentAttempt, type SkipReason, type TrackedMessage } from '../../domain/failures/tracked-message';
-import type { PipelineDeps } from '../deps';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { ResendTrouble } from '#domain/failures/resend.ts';
+import { isSent, type SentAttempt, type SkipReason, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /** What the steps of one run share. */
 export interface RunContext {

@@ -1,19 +1,19 @@
-import type { StreamKey } from '../../domain/base/ids';
-import { isAgreed, isOffered } from '../../domain/failures/agreement';
-import { chooseWay, waysOf } from '../../domain/failures/choose-way';
-import type { ResendPlan, ResendTask, ResendTrouble } from '../../domain/failures/resend';
-import { isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { deliverDirectly, findDeliveries } from './deliver-directly';
-import type { Destinations } from './destinations';
-import { findCopies } from './find-copies';
-import type { DirectDelivery } from './hire-couriers';
-import { harmlessCopies, publishCopies, type Copy } from './publish-copies';
-import { readEach, readTracked, targetSubject } from './read-messages';
-import { removeOriginals } from './remove-originals';
-import { note, noteUnsent, type RunContext } from './run-context';
-import type { WorkerWatch } from './workers';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { isAgreed, isOffered } from '#domain/failures/agreement.ts';
+import { chooseWay, waysOf } from '#domain/failures/choose-way.ts';
+import type { ResendPlan, ResendTask, ResendTrouble } from '#domain/failures/resend.ts';
+import { isUnsent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { deliverDirectly, findDeliveries } from './deliver-directly.ts';
+import type { Destinations } from './destinations.ts';
+import { findCopies } from './find-copies.ts';
+import type { DirectDelivery } from './hire-couriers.ts';
+import { harmlessCopies, publishCopies, type Copy } from './publish-copies.ts';
+import { readEach, readTracked, targetSubject } from './read-messages.ts';
+import { removeOriginals } from './remove-originals.ts';
+import { note, noteUnsent, type RunContext } from './run-context.ts';
+import type { WorkerWatch } from './workers.ts';
 
 /** What a person has confirmed. */
 export interface RunOrder {

@@ -1,15 +1,15 @@
-import type { Cancel } from '../../domain/base/clock';
-import { accountInKey, consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { isPush } from '../../domain/config/consumer/fields';
-import type { DirectOffer } from '../../domain/failures/resend';
-import type { DestinationConsumer } from '../../domain/failures/routing';
-import { isServerSubject } from '../../domain/session/access/server-subject';
-import { subjectOf } from '../../transport/account-client';
-import { overhear } from '../../transport/account-overhear';
-import type { Subject } from '../../transport/subject';
-import type { Unsubscribe } from '../../transport/transport';
-import type { FailureHost, PipelineDeps } from '../deps';
+import type { Cancel } from '#domain/base/clock.ts';
+import { accountInKey, consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { isPush } from '#domain/config/consumer/fields.ts';
+import type { DirectOffer } from '#domain/failures/resend.ts';
+import type { DestinationConsumer } from '#domain/failures/routing.ts';
+import { isServerSubject } from '#domain/session/access/server-subject.ts';
+import { subjectOf } from '#transport/account-client.ts';
+import { overhear } from '#transport/account-overhear.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Unsubscribe } from '#transport/transport.ts';
+import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
 
 /** The client libraries with which direct delivery has been tried, by the names that they give the server. */
 const provenLibraries: readonly string[] = ['go', 'nats.js', 'nats.ws'];

@@ -1,13 +1,13 @@
-import type { JsonObject } from '../../domain/config/schema/write';
-import { isClosed } from '../../domain/base/closed-subject';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { closedSettings, takesWrites, textsIn } from '../../domain/handovers/settings';
-import { err } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { pubAckReply } from '../../wire/ops/pub-ack';
-import { isRefusal, refusalOf } from '../account/api-request';
-import type { HandoverAttempt, SiteStream } from './site-stream';
-import type { HandoverContext } from './step';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { isClosed } from '#domain/base/closed-subject.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { closedSettings, takesWrites, textsIn } from '#domain/handovers/settings.ts';
+import { err } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { pubAckReply } from '#wire/ops/pub-ack.ts';
+import { isRefusal, refusalOf } from '#commands/account/api-request.ts';
+import type { HandoverAttempt, SiteStream } from './site-stream.ts';
+import type { HandoverContext } from './step.ts';
 
 /** Where the leader cannot be asked what is on its way, the last sequence must stand still for this long (ms). */
 const quietTime = 500;

@@ -5,35 +5,29 @@
  * were used twice. Those that are not found are published to it with a header that names their old sequence. That header
  * lets a later attempt find them, so none is published twice.
  */
-import { serverMs, type DurationMs } from '../../domain/base/time';
-import { failoverMarkIn, type FailoverMark } from '../../domain/cluster/model/failover-mark';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { headerValue } from '../../domain/failures/copy-headers';
-import type { SeenStream } from '../../domain/handovers/plan';
-import {
-  limitsSubjects,
-  mirrorSettings,
-  objectIn,
-  settingsIn,
-  withFailoverMark,
-} from '../../domain/handovers/settings';
-import type { HeaderLines } from '../../domain/publishing/publish';
-import { ownHeaders } from '../../domain/publishing/republish';
-import { additionOf } from '../../domain/publishing/room';
-import { err, ok } from '../../lib/result';
-import { pubAckReply } from '../../wire/ops/pub-ack';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { refusalOf } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { getMessage } from '../messages/message';
-import { batchBytes, scanLeader } from '../messages/scan-forward';
-import { sequenceAt } from '../messages/sequence-at';
-import { readRoom, wouldDisplace } from '../publishing/room';
-import { asLack, compareRange, digestsOf, endOf } from './compare';
-import { proveLeaderIntact } from './intact-leader';
-import { digestAsDelivered, digested } from './read-digests';
-import { done, failedRequest, type HandoverAttempt } from './site-stream';
-import { tally, type Step, type HandoverContext } from './step';
+import { serverMs, type DurationMs } from '#domain/base/time.ts';
+import { failoverMarkIn, type FailoverMark } from '#domain/cluster/model/failover-mark.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { headerValue } from '#domain/failures/copy-headers.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { limitsSubjects, mirrorSettings, objectIn, settingsIn, withFailoverMark } from '#domain/handovers/settings.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { ownHeaders } from '#domain/publishing/republish.ts';
+import { additionOf } from '#domain/publishing/room.ts';
+import { err, ok } from '#lib/result.ts';
+import { pubAckReply } from '#wire/ops/pub-ack.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { refusalOf } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { getMessage } from '#commands/messages/message.ts';
+import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
+import { sequenceAt } from '#commands/messages/sequence-at.ts';
+import { readRoom, wouldDisplace } from '#commands/publishing/room.ts';
+import { asLack, compareRange, digestsOf, endOf } from './compare.ts';
+import { proveLeaderIntact } from './intact-leader.ts';
+import { digestAsDelivered, digested } from './read-digests.ts';
+import { done, failedRequest, type HandoverAttempt } from './site-stream.ts';
+import { tally, type Step, type HandoverContext } from './step.ts';
 
 const recoveredHeader = 'Conclave-Recovered';
 /** Each takes about 200 bytes of the service's memory. */

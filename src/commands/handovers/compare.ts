@@ -1,14 +1,14 @@
 /** Compares a copy with the stream that it was made from, window by window, so that memory does not grow with its size. */
-import type { ServerName } from '../../domain/base/ids';
-import type { HandoverTrouble } from '../../domain/handovers/handover';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { limitsSubjects, objectIn } from '../../domain/handovers/settings';
-import { err, ok, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import type { ComparedRange, DigestedMessage } from '../verification/reader';
-import { digestWindow } from './read-digests';
-import { done, failedRequest, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
-import { tally, type HandoverContext } from './step';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { HandoverTrouble } from '#domain/handovers/handover.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { limitsSubjects, objectIn } from '#domain/handovers/settings.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { ComparedRange, DigestedMessage } from '#commands/verification/reader.ts';
+import { digestWindow } from './read-digests.ts';
+import { done, failedRequest, forEach, type HandoverAttempt, type SiteStream } from './site-stream.ts';
+import { tally, type HandoverContext } from './step.ts';
 
 /** So many sequences show whether two streams have the same history. */
 const sampleSize = 10;

@@ -1,7 +1,7 @@
 /** The steps that carry consumers over: pausing them, placing them on the other stream, and resuming them there. */
-import type { DurationMs } from '../../domain/base/time';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { JsonObject } from '../../domain/config/schema/write';
+import type { DurationMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
 import {
   filtersOf,
   floorOfSeen,
@@ -14,14 +14,14 @@ import {
   startingAt,
   type KeptConsumer,
   type SeenConsumer,
-} from '../../domain/handovers/consumers';
-import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { endsWithInterest, giveFinalSettings } from './final-settings';
-import { repeatSettings } from './repeat-settings';
-import { done, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
-import { tally, type Step, type HandoverContext } from './step';
+} from '#domain/handovers/consumers.ts';
+import { ownSettings, settingsIn, textsIn, without } from '#domain/handovers/settings.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { endsWithInterest, giveFinalSettings } from './final-settings.ts';
+import { repeatSettings } from './repeat-settings.ts';
+import { done, forEach, type HandoverAttempt, type SiteStream } from './site-stream.ts';
+import { tally, type Step, type HandoverContext } from './step.ts';
 
 /** For how long applications may acknowledge what they have already been given (ms). */
 const ackTime: DurationMs = 10_000;

@@ -1,10 +1,10 @@
-import { closedSubject } from '../../domain/base/closed-subject';
-import { isMadeBy, takesWrites } from '../../domain/handovers/settings';
-import { err, ok } from '../../lib/result';
-import { namesReply } from '../../wire/ops/handover';
-import { findCopy } from './repeat-settings';
-import { done, type HandoverAttempt } from './site-stream';
-import { closingToken, type HandoverContext } from './step';
+import { closedSubject } from '#domain/base/closed-subject.ts';
+import { isMadeBy, takesWrites } from '#domain/handovers/settings.ts';
+import { err, ok } from '#lib/result.ts';
+import { namesReply } from '#wire/ops/handover.ts';
+import { findCopy } from './repeat-settings.ts';
+import { done, type HandoverAttempt } from './site-stream.ts';
+import { closingToken, type HandoverContext } from './step.ts';
 
 /** Deletes the copy of the current leg, if this handover has made it and it has never taken writes. */
 export async function deleteCopy(context: HandoverContext): HandoverAttempt {

@@ -1,8 +1,8 @@
 /** When and how a converted stream gets the settings that it could not have as a copy. */
-import type { HandoverRecord } from '../../domain/handovers/record';
-import { finalSettings, openedSettings, settingsIn } from '../../domain/handovers/settings';
-import type { HandoverAttempt } from './site-stream';
-import { isLastLeg, settingsOfLeg, type HandoverContext } from './step';
+import type { HandoverRecord } from '#domain/handovers/record.ts';
+import { finalSettings, openedSettings, settingsIn } from '#domain/handovers/settings.ts';
+import type { HandoverAttempt } from './site-stream.ts';
+import { isLastLeg, settingsOfLeg, type HandoverContext } from './step.ts';
 
 /**
  * Whether the final settings wait until the end of the last step, when all replicas are known to be there. A server that has

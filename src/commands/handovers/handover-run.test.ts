@@ -1,15 +1,15 @@
 /** A run that stops while applications wait for it serves them again without a person. */
 import { expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { conversionSteps } from '../../domain/handovers/course';
-import type { HandoverPlan } from '../../domain/handovers/plan';
-import { newRecord, type HandoverRecord } from '../../domain/handovers/record';
-import { closedSettings, mirrorSettings, provisionalSettings } from '../../domain/handovers/settings';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { scriptedSite, type ScriptedStreams } from '../../testing/handovers/scripted-streams';
-import type { PipelineDeps } from '../deps';
-import { HandoverRun } from './handover-run';
-import type { HandoverSite } from './site';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { conversionSteps } from '#domain/handovers/course.ts';
+import type { HandoverPlan } from '#domain/handovers/plan.ts';
+import { newRecord, type HandoverRecord } from '#domain/handovers/record.ts';
+import { closedSettings, mirrorSettings, provisionalSettings } from '#domain/handovers/settings.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { scriptedSite, type ScriptedStreams } from '#testing/handovers/scripted-streams.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { HandoverRun } from './handover-run.ts';
+import type { HandoverSite } from './site.ts';
 
 const endOf = (name: string) => ({
   cluster: null,

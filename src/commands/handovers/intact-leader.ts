@@ -1,9 +1,9 @@
-import type { ReplicaModel } from '../../domain/cluster/model/cluster-model';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { err } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { done, type HandoverAttempt } from './site-stream';
-import type { HandoverContext } from './step';
+import type { ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { err } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { done, type HandoverAttempt } from './site-stream.ts';
+import type { HandoverContext } from './step.ts';
 
 /** A follower may be a moment behind with a removal. */
 const maxLooks = 10;

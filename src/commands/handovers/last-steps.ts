@@ -1,16 +1,16 @@
 /** What becomes of the stream that gives, once another has taken over. */
-import type { SeenStream } from '../../domain/handovers/plan';
-import { freshLeg } from '../../domain/handovers/record';
-import { isMadeBy, previousCopySettings } from '../../domain/handovers/settings';
-import { err } from '../../lib/result';
-import { stillClosed } from './close-stream';
-import { proveReplaceable } from './come-back-steps';
-import { proveSuccessor } from './compare';
-import { holdConsumers } from './consumer-steps';
-import { endsWithInterest, giveFinalSettings } from './final-settings';
-import { wholeSuccessor } from './repeat-settings';
-import { done, type HandoverAttempt } from './site-stream';
-import type { HandoverContext, Step } from './step';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { freshLeg } from '#domain/handovers/record.ts';
+import { isMadeBy, previousCopySettings } from '#domain/handovers/settings.ts';
+import { err } from '#lib/result.ts';
+import { stillClosed } from './close-stream.ts';
+import { proveReplaceable } from './come-back-steps.ts';
+import { proveSuccessor } from './compare.ts';
+import { holdConsumers } from './consumer-steps.ts';
+import { endsWithInterest, giveFinalSettings } from './final-settings.ts';
+import { wholeSuccessor } from './repeat-settings.ts';
+import { done, type HandoverAttempt } from './site-stream.ts';
+import type { HandoverContext, Step } from './step.ts';
 
 /** A conversion ends with the previous stream still there. Only a person deletes it. */
 export const keepOriginal: Step = async (context) => {

@@ -1,14 +1,14 @@
-import { streamKey, type ServerName, type StreamAddress } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { HeaderLines } from '../../domain/publishing/publish';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { PipelineDeps } from '../deps';
-import { mayCloseLink } from '../messages/request-message';
-import { batchBytes, scanLeader } from '../messages/scan-forward';
-import { consumerReader } from '../verification/consumer-reader';
-import { digestOfDelivered } from '../verification/digest';
-import { hindranceOf, type ComparedRange, type DigestedMessage, type Tried } from '../verification/reader';
+import { streamKey, type ServerName, type StreamAddress } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { mayCloseLink } from '#commands/messages/request-message.ts';
+import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
+import { consumerReader } from '#commands/verification/consumer-reader.ts';
+import { digestOfDelivered } from '#commands/verification/digest.ts';
+import { hindranceOf, type ComparedRange, type DigestedMessage, type Tried } from '#commands/verification/reader.ts';
 
 export interface DigestRequest extends ComparedRange {
   readonly place: StreamAddress;

@@ -1,38 +1,38 @@
 /** Asks the servers what a plan rests on. */
-import { damagedOn } from '../../domain/actions/preconditions/group';
-import { approximate } from '../../domain/base/count';
-import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
-import { isAssetName, isSendable, isSubject } from '../../domain/base/subjects';
-import type { DurationMs } from '../../domain/base/time';
-import { isStopped, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import { failoverMarkIn } from '../../domain/cluster/model/failover-mark';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { firstNeeded, floorOfSeen, isCarried, lacksFloor } from '../../domain/handovers/consumers';
+import { damagedOn } from '#domain/actions/preconditions/group.ts';
+import { approximate } from '#domain/base/count.ts';
+import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import { isAssetName, isSendable, isSubject } from '#domain/base/subjects.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isStopped, type CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import { failoverMarkIn } from '#domain/cluster/model/failover-mark.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { firstNeeded, floorOfSeen, isCarried, lacksFloor } from '#domain/handovers/consumers.ts';
 import type {
   ComeBackChoices,
   ConversionChoices,
   FailoverChoices,
   HandoverChoices,
   StreamInCluster,
-} from '../../domain/handovers/handover';
-import type { OriginNote } from '../../domain/handovers/origin-note';
-import { hasDisplacingLimit, inflowOf, unreadOf, type Volume } from '../../domain/handovers/pause-room';
-import { isSince, refusedPlan, type OrderedPlan, type SeenStream } from '../../domain/handovers/plan';
-import { planComeBack } from '../../domain/handovers/plan-come-back';
-import { legsOf, planConversion, staysInAccount } from '../../domain/handovers/plan-conversion';
-import { planFailover, subjectsOf, type KnownOrigin } from '../../domain/handovers/plan-failover';
-import { settingsIn, textsIn } from '../../domain/handovers/settings';
-import { ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { accountInfoReply } from '../../wire/account-usage';
-import { namesReply } from '../../wire/ops/handover';
-import type { PipelineDeps } from '../deps';
-import { getMessage } from '../messages/message';
-import { mayCloseLink } from '../messages/request-message';
-import { firstUnshared } from './come-back-steps';
-import type { HandoverSite } from './site';
-import { failedRequest, SiteStream, type HandoverAttempt } from './site-stream';
+} from '#domain/handovers/handover.ts';
+import type { OriginNote } from '#domain/handovers/origin-note.ts';
+import { hasDisplacingLimit, inflowOf, unreadOf, type Volume } from '#domain/handovers/pause-room.ts';
+import { isSince, refusedPlan, type OrderedPlan, type SeenStream } from '#domain/handovers/plan.ts';
+import { planComeBack } from '#domain/handovers/plan-come-back.ts';
+import { legsOf, planConversion, staysInAccount } from '#domain/handovers/plan-conversion.ts';
+import { planFailover, subjectsOf, type KnownOrigin } from '#domain/handovers/plan-failover.ts';
+import { settingsIn, textsIn } from '#domain/handovers/settings.ts';
+import { ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { accountInfoReply } from '#wire/account-usage.ts';
+import { namesReply } from '#wire/ops/handover.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { getMessage } from '#commands/messages/message.ts';
+import { mayCloseLink } from '#commands/messages/request-message.ts';
+import { firstUnshared } from './come-back-steps.ts';
+import type { HandoverSite } from './site.ts';
+import { failedRequest, SiteStream, type HandoverAttempt } from './site-stream.ts';
 
 export interface PlanHost {
   readonly deps: PipelineDeps;

@@ -3,12 +3,12 @@
  * keeps its replica as a mirror, or does not run it at all. The same update, sent once more, mends both.
  * See docs/internals/server-facts.md.
  */
-import { hasReached } from '../../domain/handovers/course';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { finalSettings, isMadeBy, openedSettings, ownSettings, settingsIn } from '../../domain/handovers/settings';
-import { endsWithInterest } from './final-settings';
-import { done, type HandoverAttempt } from './site-stream';
-import { isByMirror, plannedMirror, settingsOfLeg, type HandoverContext } from './step';
+import { hasReached } from '#domain/handovers/course.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { finalSettings, isMadeBy, openedSettings, ownSettings, settingsIn } from '#domain/handovers/settings.ts';
+import { endsWithInterest } from './final-settings.ts';
+import { done, type HandoverAttempt } from './site-stream.ts';
+import { isByMirror, plannedMirror, settingsOfLeg, type HandoverContext } from './step.ts';
 
 /** Sends a promoted mirror its own settings, because a person may have edited it while the run was stopped. */
 export async function repeatSettings({ to, record }: HandoverContext): HandoverAttempt {

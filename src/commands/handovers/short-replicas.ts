@@ -1,8 +1,8 @@
-import { streamPlace, type ServerName, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { lacksMessages, restartedSince } from '../../domain/handovers/restarted-replicas';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
+import { streamPlace, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { lacksMessages, restartedSince } from '#domain/handovers/restarted-replicas.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 export interface ReplicaCheck {
   readonly stream: StreamKey;

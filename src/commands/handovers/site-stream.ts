@@ -1,20 +1,20 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { Clock } from '../../domain/base/clock';
-import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { Json, JsonObject } from '../../domain/config/schema/write';
-import type { SeenConsumer } from '../../domain/handovers/consumers';
-import type { HandoverTrouble } from '../../domain/handovers/handover';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { err, ok, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import type { Family } from '../../wire/decoded';
-import { streamReply } from '../../wire/ops/change';
-import { consumerNamesPage } from '../../wire/ops/consumer-info';
-import { seenConsumerReply, seenConsumersReply, seenStreamReply, settingsReply } from '../../wire/ops/handover';
-import { isRefusal, refusalOf, type errorCodes, type Queried } from '../account/api-request';
-import type { HandoverSite } from './site';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { Json, JsonObject } from '#domain/config/schema/write.ts';
+import type { SeenConsumer } from '#domain/handovers/consumers.ts';
+import type { HandoverTrouble } from '#domain/handovers/handover.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { Family } from '#wire/decoded.ts';
+import { streamReply } from '#wire/ops/change.ts';
+import { consumerNamesPage } from '#wire/ops/consumer-info.ts';
+import { seenConsumerReply, seenConsumersReply, seenStreamReply, settingsReply } from '#wire/ops/handover.ts';
+import { isRefusal, refusalOf, type errorCodes, type Queried } from '#commands/account/api-request.ts';
+import type { HandoverSite } from './site.ts';
 
 export type HandoverAttempt<Value = null> = Promise<Result<Value, HandoverTrouble>>;
 

@@ -1,22 +1,22 @@
 /** Copies a closed stream by passing its snapshot on to a restore, chunk by chunk. Nothing is written to Conclave's disk. */
-import { withoutPaths } from '../../domain/actions/commands/without-paths';
-import type { DurationMs } from '../../domain/base/time';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { closedSettings } from '../../domain/handovers/settings';
-import { err, ok } from '../../lib/result';
-import { Serial } from '../../lib/serial';
-import { sleep } from '../../lib/waiting';
-import { receiveSnapshot } from '../../transport/account-snapshot';
-import { subject } from '../../transport/subject';
-import { restoreReply, snapshotReply } from '../../wire/ops/backup';
-import { streamReply } from '../../wire/ops/change';
-import { refusalOf } from '../account/api-request';
-import { ownConnection } from '../account/own-connection';
-import { reserveConsumers } from './consumer-steps';
-import { deleteCopy } from './delete-copy';
-import { done, failedRequest, type HandoverAttempt, type SiteStream } from './site-stream';
-import { closingToken, isLastLeg, settingsOfLeg, type Step, type HandoverContext } from './step';
+import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { closedSettings } from '#domain/handovers/settings.ts';
+import { err, ok } from '#lib/result.ts';
+import { Serial } from '#lib/serial.ts';
+import { sleep } from '#lib/waiting.ts';
+import { receiveSnapshot } from '#transport/account-snapshot.ts';
+import { subject } from '#transport/subject.ts';
+import { restoreReply, snapshotReply } from '#wire/ops/backup.ts';
+import { streamReply } from '#wire/ops/change.ts';
+import { refusalOf } from '#commands/account/api-request.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import { reserveConsumers } from './consumer-steps.ts';
+import { deleteCopy } from './delete-copy.ts';
+import { done, failedRequest, type HandoverAttempt, type SiteStream } from './site-stream.ts';
+import { closingToken, isLastLeg, settingsOfLeg, type Step, type HandoverContext } from './step.ts';
 
 const chunkSize = 128 * 1024;
 /** A transfer ends with its leader, and a restore right after a deletion of its name sometimes fails. */

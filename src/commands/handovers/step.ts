@@ -1,11 +1,11 @@
-import { streamPlace } from '../../domain/base/ids';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { currentLeg } from '../../domain/handovers/course';
-import type { HandoverTally } from '../../domain/handovers/handover';
-import type { HandoverRecord } from '../../domain/handovers/record';
-import { mirrorSettings, provisionalSettings, settingsIn, temporarySettings } from '../../domain/handovers/settings';
-import type { PipelineDeps } from '../deps';
-import type { HandoverAttempt, SiteStream } from './site-stream';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { currentLeg } from '#domain/handovers/course.ts';
+import type { HandoverTally } from '#domain/handovers/handover.ts';
+import type { HandoverRecord } from '#domain/handovers/record.ts';
+import { mirrorSettings, provisionalSettings, settingsIn, temporarySettings } from '#domain/handovers/settings.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { HandoverAttempt, SiteStream } from './site-stream.ts';
 
 /** What a step works with. A step may be begun any number of times, and so looks at the streams before it changes them. */
 export interface HandoverContext {

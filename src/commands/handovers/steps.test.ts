@@ -1,23 +1,23 @@
 /** Single steps of a handover from `OLD` to `NEW`. A person can edit a stream while its run is stopped, and no step may undo that. */
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { conversionSteps, failoverSteps } from '../../domain/handovers/course';
-import type { HandoverStep } from '../../domain/handovers/handover';
-import type { HandoverRecord } from '../../domain/handovers/record';
-import { closedSettings, mirrorSettings, provisionalSettings } from '../../domain/handovers/settings';
-import { err, ok } from '../../lib/result';
-import { scriptedSite, type ScriptedStreams } from '../../testing/handovers/scripted-streams';
-import { mirrorAgain } from './come-back-steps';
-import { placeConsumers, resumeConsumers } from './consumer-steps';
-import { deleteCopy } from './delete-copy';
-import { deleteOriginal, keepOriginal } from './last-steps';
-import type { HandoverSite } from './site';
-import { SiteStream } from './site-stream';
-import type { HandoverContext, Step } from './step';
-import { copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps';
-import { reopen } from './take-back';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { conversionSteps, failoverSteps } from '#domain/handovers/course.ts';
+import type { HandoverStep } from '#domain/handovers/handover.ts';
+import type { HandoverRecord } from '#domain/handovers/record.ts';
+import { closedSettings, mirrorSettings, provisionalSettings } from '#domain/handovers/settings.ts';
+import { err, ok } from '#lib/result.ts';
+import { scriptedSite, type ScriptedStreams } from '#testing/handovers/scripted-streams.ts';
+import { mirrorAgain } from './come-back-steps.ts';
+import { placeConsumers, resumeConsumers } from './consumer-steps.ts';
+import { deleteCopy } from './delete-copy.ts';
+import { deleteOriginal, keepOriginal } from './last-steps.ts';
+import type { HandoverSite } from './site.ts';
+import { SiteStream } from './site-stream.ts';
+import type { HandoverContext, Step } from './step.ts';
+import { copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps.ts';
+import { reopen } from './take-back.ts';
 
 type Planned = Record<'old' | 'wanted', JsonObject> &
   Partial<Pick<HandoverRecord, 'kind' | 'steps' | 'verifiedTo' | 'lastSeq'>>;

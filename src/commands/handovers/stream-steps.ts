@@ -1,11 +1,11 @@
 /** The steps that move messages and publishers from one stream to another, in a conversion or a failover. */
-import { serverMs } from '../../domain/base/time';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { firstNeeded } from '../../domain/handovers/consumers';
-import { currentLeg } from '../../domain/handovers/course';
-import type { SeenStream } from '../../domain/handovers/plan';
-import type { HandoverRecord } from '../../domain/handovers/record';
+import { serverMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { firstNeeded } from '#domain/handovers/consumers.ts';
+import { currentLeg } from '#domain/handovers/course.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import type { HandoverRecord } from '#domain/handovers/record.ts';
 import {
   closedSettings,
   isMadeBy,
@@ -13,20 +13,28 @@ import {
   ownSettings,
   takesWrites,
   withFailoverMark,
-} from '../../domain/handovers/settings';
-import { hasStartedAgain } from '../../domain/handovers/started-again';
-import { err } from '../../lib/result';
-import { streamReply } from '../../wire/ops/change';
-import { settingsReply } from '../../wire/ops/handover';
-import { getMessage } from '../messages/message';
-import { closeStream, stillClosed } from './close-stream';
-import { asLack, compare, compareAgain, compareClosed, removeExtras } from './compare';
-import { reserveConsumers } from './consumer-steps';
-import { deleteCopy } from './delete-copy';
-import { proveLeaderIntact } from './intact-leader';
-import { findCopy, startReplicas } from './repeat-settings';
-import { done, type HandoverAttempt } from './site-stream';
-import { closingToken, isByMirror, plannedMirror, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
+} from '#domain/handovers/settings.ts';
+import { hasStartedAgain } from '#domain/handovers/started-again.ts';
+import { err } from '#lib/result.ts';
+import { streamReply } from '#wire/ops/change.ts';
+import { settingsReply } from '#wire/ops/handover.ts';
+import { getMessage } from '#commands/messages/message.ts';
+import { closeStream, stillClosed } from './close-stream.ts';
+import { asLack, compare, compareAgain, compareClosed, removeExtras } from './compare.ts';
+import { reserveConsumers } from './consumer-steps.ts';
+import { deleteCopy } from './delete-copy.ts';
+import { proveLeaderIntact } from './intact-leader.ts';
+import { findCopy, startReplicas } from './repeat-settings.ts';
+import { done, type HandoverAttempt } from './site-stream.ts';
+import {
+  closingToken,
+  isByMirror,
+  plannedMirror,
+  settingsOfLeg,
+  tally,
+  type Step,
+  type HandoverContext,
+} from './step.ts';
 
 /** A stream is closed once this few messages are left to compare, or after so many rounds that did not get there. */
 const smallTail = 200;

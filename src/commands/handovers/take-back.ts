@@ -1,11 +1,11 @@
-import { currentLeg, hasReached } from '../../domain/handovers/course';
-import { freshLeg } from '../../domain/handovers/record';
-import { isMadeBy, openedSettings, takesWrites } from '../../domain/handovers/settings';
-import { err } from '../../lib/result';
-import { releaseConsumers } from './consumer-steps';
-import { deleteCopy } from './delete-copy';
-import { done } from './site-stream';
-import { settingsOfLeg, type Step } from './step';
+import { currentLeg, hasReached } from '#domain/handovers/course.ts';
+import { freshLeg } from '#domain/handovers/record.ts';
+import { isMadeBy, openedSettings, takesWrites } from '#domain/handovers/settings.ts';
+import { err } from '#lib/result.ts';
+import { releaseConsumers } from './consumer-steps.ts';
+import { deleteCopy } from './delete-copy.ts';
+import { done } from './site-stream.ts';
+import { settingsOfLeg, type Step } from './step.ts';
 
 /**
  * Lets applications use the stream that gives again, and sets the handover back to the start of its leg. The copy

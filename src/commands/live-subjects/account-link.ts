@@ -1,10 +1,10 @@
-import { systemAccountFromVarz } from '../../collect/access/identity';
-import type { AccountId } from '../../domain/base/ids';
-import { err } from '../../lib/result';
-import type { Transport } from '../../transport/transport';
-import type { Queried } from '../account/api-request';
-import { ownConnection } from '../account/own-connection';
-import type { PipelineDeps } from '../deps';
+import { systemAccountFromVarz } from '#collect/access/identity.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { err } from '#lib/result.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /**
  * The account's own connection, unless it is the system account's. A system user's session refuses to add that one,

@@ -1,11 +1,11 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { LinkList } from '../../domain/live-subjects/trace-versions';
-import { subject } from '../../transport/subject';
-import type { Family } from '../../wire/decoded';
-import { gatewayzReply } from '../../wire/gatewayz';
-import { leafzReply } from '../../wire/leafz';
-import { routezReply } from '../../wire/routez';
-import type { PipelineDeps } from '../deps';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { LinkList } from '#domain/live-subjects/trace-versions.ts';
+import { subject } from '#transport/subject.ts';
+import type { Family } from '#wire/decoded.ts';
+import { gatewayzReply } from '#wire/gatewayz.ts';
+import { leafzReply } from '#wire/leafz.ts';
+import { routezReply } from '#wire/routez.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 const deadlineMs: DurationMs = 2000;
 

@@ -1,12 +1,12 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { RequestEnding, SubjectRequestArgs } from '../../domain/live-subjects/request';
-import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
-import { err, ok } from '../../lib/result';
-import { readHeaderBlock } from '../../wire/ops/stored-message';
-import { isRefusal, type Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { countHarmless, readTarget } from '../publishing/harmless';
-import { destinationOf, sendAndListen } from './send';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { RequestEnding, SubjectRequestArgs } from '#domain/live-subjects/request.ts';
+import { matchesStreamSubjects } from '#domain/publishing/publish-subject.ts';
+import { err, ok } from '#lib/result.ts';
+import { readHeaderBlock } from '#wire/ops/stored-message.ts';
+import { isRefusal, type Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { countHarmless, readTarget } from '#commands/publishing/harmless.ts';
+import { destinationOf, sendAndListen } from './send.ts';
 
 /** Sends a request once, and takes its first reply. */
 export async function request(

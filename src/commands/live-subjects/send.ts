@@ -1,16 +1,16 @@
-import type { DurationMs } from '../../domain/base/time';
-import { sendingRefusal, type SubjectRequestArgs } from '../../domain/live-subjects/request';
-import { headerFault } from '../../domain/publishing/publish';
-import { err, ok } from '../../lib/result';
-import { nativeOf, publishOver, subjectOf, type ClientMessage } from '../../transport/account-client';
-import type { LinkMessage } from '../../transport/link';
-import { openReplyInbox } from '../../transport/shared-inbox';
-import type { Subject } from '../../transport/subject';
-import type { Transport, Unsubscribe } from '../../transport/transport';
-import type { Queried } from '../account/api-request';
-import { clientFailure } from '../account/own-connection';
-import type { PipelineDeps } from '../deps';
-import { accountLink } from './account-link';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sendingRefusal, type SubjectRequestArgs } from '#domain/live-subjects/request.ts';
+import { headerFault } from '#domain/publishing/publish.ts';
+import { err, ok } from '#lib/result.ts';
+import { nativeOf, publishOver, subjectOf, type ClientMessage } from '#transport/account-client.ts';
+import type { LinkMessage } from '#transport/link.ts';
+import { openReplyInbox } from '#transport/shared-inbox.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Transport, Unsubscribe } from '#transport/transport.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { clientFailure } from '#commands/account/own-connection.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { accountLink } from './account-link.ts';
 
 interface Destination {
   readonly transport: Transport;

@@ -1,19 +1,19 @@
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { DurationMs } from '../../domain/base/time';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import {
   isWholeTrace,
   tenantTrace,
   type TraceArgs,
   type TraceOutcome,
   type TraceReport,
-} from '../../domain/live-subjects/trace';
-import { doubtfulServers } from '../../domain/live-subjects/trace-versions';
-import { err, ok } from '../../lib/result';
-import { traceReport } from '../../wire/ops/trace-report';
-import type { Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { readLinks } from './read-links';
-import { destinationOf, sendAndListen } from './send';
+} from '#domain/live-subjects/trace.ts';
+import { doubtfulServers } from '#domain/live-subjects/trace-versions.ts';
+import { err, ok } from '#lib/result.ts';
+import { traceReport } from '#wire/ops/trace-report.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { readLinks } from './read-links.ts';
+import { destinationOf, sendAndListen } from './send.ts';
 
 /** How long missing reports are awaited (ms). */
 const wait: DurationMs = 3000;

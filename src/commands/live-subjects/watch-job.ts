@@ -1,25 +1,25 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import { accountInKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { inboxPrefixOf } from '../../domain/live-subjects/request';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { accountInKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { inboxPrefixOf } from '#domain/live-subjects/request.ts';
 import {
   coversInboxes,
   isWithheld,
   isWithheldFromTenant,
   maxWatchLag,
   type SubjectWatchArgs,
-} from '../../domain/live-subjects/watch';
-import { err, ok } from '../../lib/result';
-import { filterOf, listen } from '../../transport/account-listen';
-import type { ServerLink } from '../../transport/link';
-import type { Subject } from '../../transport/subject';
-import type { Transport, Unsubscribe } from '../../transport/transport';
-import type { Queried } from '../account/api-request';
-import { firstRevision, type JobContext, type JobStarter } from '../account/jobs';
-import type { PipelineDeps } from '../deps';
-import { accountLink } from './account-link';
-import { WatchSample } from './watch-sample';
+} from '#domain/live-subjects/watch.ts';
+import { err, ok } from '#lib/result.ts';
+import { filterOf, listen } from '#transport/account-listen.ts';
+import type { ServerLink } from '#transport/link.ts';
+import type { Subject } from '#transport/subject.ts';
+import type { Transport, Unsubscribe } from '#transport/transport.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { firstRevision, type JobContext, type JobStarter } from '#commands/account/jobs.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { accountLink } from './account-link.ts';
+import { WatchSample } from './watch-sample.ts';
 
 /** How often the lag is measured, and the counts are reported while everything is dropped (ms). */
 const checkEvery: DurationMs = 250;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { isWithheld, isWithheldFromTenant, maxWatchedBytes, maxWatchRate } from '../../domain/live-subjects/watch';
-import { WatchSample } from './watch-sample';
+import { localMs } from '#domain/base/time.ts';
+import { isWithheld, isWithheldFromTenant, maxWatchedBytes, maxWatchRate } from '#domain/live-subjects/watch.ts';
+import { WatchSample } from './watch-sample.ts';
 
 /** Offers messages at one time, each at the revision of its number. */
 function offer(sample: WatchSample, count: number, at: number, body = new Uint8Array(1), subject = 'a') {

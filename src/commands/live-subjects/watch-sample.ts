@@ -1,6 +1,6 @@
-import type { LocalMs } from '../../domain/base/time';
-import { maxWatchedBytes, maxWatchRate, type WatchCounts, type WatchedMessage } from '../../domain/live-subjects/watch';
-import type { PulledMessage } from '../../transport/account-client';
+import type { LocalMs } from '#domain/base/time.ts';
+import { maxWatchedBytes, maxWatchRate, type WatchCounts, type WatchedMessage } from '#domain/live-subjects/watch.ts';
+import type { PulledMessage } from '#transport/account-client.ts';
 
 /** What waits for a page that reads slowly, in seconds at the full rate. */
 const maxUnreadSeconds = 4;

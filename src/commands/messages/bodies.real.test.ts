@@ -1,11 +1,11 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { headers as natsHeaders } from 'nats.ws';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ask, everything, keyOf, readingCluster } from '../../testing/engine/reading';
-import { createCommands } from '../create-commands';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ask, everything, keyOf, readingCluster } from '#testing/engine/reading.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 describeLines('2.10')('bodies and headers on nats-server %s', (line) => {
   const { api, copies, connected, publish, cluster } = readingCluster(line, () => Promise.resolve(createCommands));

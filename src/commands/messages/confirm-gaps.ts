@@ -1,9 +1,9 @@
-import { add, compare, type Count } from '../../domain/base/count';
-import type { StreamAddress } from '../../domain/base/ids';
-import { ok } from '../../lib/result';
-import type { Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { getMessage } from './message';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import type { StreamAddress } from '#domain/base/ids.ts';
+import { ok } from '#lib/result.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { getMessage } from './message.ts';
 
 /** So many gaps are confirmed in one round trip. */
 export const gapsAtOnce = 64;

@@ -1,6 +1,6 @@
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { decompressBody } from './decompress-body';
+import { decompressBody } from './decompress-body.ts';
 
 const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 const maximum = 8 * 1024 * 1024;

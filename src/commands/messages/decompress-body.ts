@@ -1,6 +1,6 @@
-import { detectCompression, type BodyCompression } from '../../domain/messages/bodies/compression';
-import { zstdFrame, zstdParts } from '../../domain/messages/bodies/zstd';
-import type { DecompressedBody } from '../../domain/messages/reading/messages';
+import { detectCompression, type BodyCompression } from '#domain/messages/bodies/compression.ts';
+import { zstdFrame, zstdParts } from '#domain/messages/bodies/zstd.ts';
+import type { DecompressedBody } from '#domain/messages/reading/messages.ts';
 
 /** Maximum decompressed bytes per body. A small body can expand to any size. */
 const maxDecompressedBytes = 8 * 1024 * 1024;

@@ -1,11 +1,11 @@
-import { binsOf, longestRanges, maxDeletedListed, rangesOf, rangesShown } from '../../domain/messages/reading/deleted';
-import type { DeletedMap } from '../../domain/messages/reading/messages';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { ok } from '../../lib/result';
-import { deletedDetailsReply } from '../../wire/ops/stream-content';
-import type { PipelineDeps } from '../deps';
-import { requestStreamInfo, type Queried } from '../account/api-request';
-import { streamFacts } from './stream-facts';
+import { binsOf, longestRanges, maxDeletedListed, rangesOf, rangesShown } from '#domain/messages/reading/deleted.ts';
+import type { DeletedMap } from '#domain/messages/reading/messages.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { ok } from '#lib/result.ts';
+import { deletedDetailsReply } from '#wire/ops/stream-content.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import { streamFacts } from './stream-facts.ts';
 
 /** A list of half a million sequences takes a while (ms). */
 const detailsDeadline = 15_000;

@@ -1,16 +1,16 @@
-import { JsonWriter } from '../../domain/messages/reading/json-writer';
-import { writeMessageLine } from '../../domain/messages/reading/message-lines';
-import { maxStepBytes, type LinesStep, type LinesStepArgs } from '../../domain/messages/reading/message-search';
-import { compare, type Count } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from '../account/api-request';
-import type { ContentAsker } from '../account/content-access';
-import { getMessage } from './message';
-import { rangeScanner, type RangeScanner } from './range-scanner';
-import { readRange } from './read-range';
+import { JsonWriter } from '#domain/messages/reading/json-writer.ts';
+import { writeMessageLine } from '#domain/messages/reading/message-lines.ts';
+import { maxStepBytes, type LinesStep, type LinesStepArgs } from '#domain/messages/reading/message-search.ts';
+import { compare, type Count } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import type { ContentAsker } from '#commands/account/content-access.ts';
+import { getMessage } from './message.ts';
+import { rangeScanner, type RangeScanner } from './range-scanner.ts';
+import { readRange } from './read-range.ts';
 
 /** One step of saving messages as JSON lines. */
 export async function messageLines(

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { MessagePage, PageRequest } from '../../domain/messages/reading/messages';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { isSubset } from '../../domain/base/subjects';
-import { err, ok } from '../../lib/result';
-import { replyOf } from '../../testing/command-session';
-import type { Reply } from '../../transport/transport';
-import type { PipelineDeps } from '../deps';
-import { messageLines } from './message-lines';
-import { messagePage } from './message-page';
+import type { MessagePage, PageRequest } from '#domain/messages/reading/messages.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { isSubset } from '#domain/base/subjects.ts';
+import { err, ok } from '#lib/result.ts';
+import { replyOf } from '#testing/command-session.ts';
+import type { Reply } from '#transport/transport.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { messageLines } from './message-lines.ts';
+import { messagePage } from './message-page.ts';
 
 interface Held {
   readonly seq: number;

@@ -1,22 +1,22 @@
-import { startOf } from '../../domain/messages/bodies/body-start';
-import { previewOf } from '../../domain/messages/bodies/preview';
+import { startOf } from '#domain/messages/bodies/body-start.ts';
+import { previewOf } from '#domain/messages/bodies/preview.ts';
 import {
   type MessageListItem,
   type MessagePage,
   type PageRequest,
   type StreamFacts,
   fieldsOf,
-} from '../../domain/messages/reading/messages';
-import { add, approximate, compare, max, subtract } from '../../domain/base/count';
-import { streamPlace, type StreamAddress } from '../../domain/base/ids';
-import { isSubject } from '../../domain/base/subjects';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from '../account/api-request';
-import { confirmGaps } from './confirm-gaps';
-import { batchBytes, scanLeader, scanReplicas, type ScanRequest, type ScanResult } from './scan-forward';
-import { streamFacts } from './stream-facts';
+} from '#domain/messages/reading/messages.ts';
+import { add, approximate, compare, max, subtract } from '#domain/base/count.ts';
+import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { confirmGaps } from './confirm-gaps.ts';
+import { batchBytes, scanLeader, scanReplicas, type ScanRequest, type ScanResult } from './scan-forward.ts';
+import { streamFacts } from './stream-facts.ts';
 
 /** Maximum body bytes per page. */
 const pageBytes = 2 * batchBytes;

@@ -1,19 +1,19 @@
-import { detectCompression } from '../../domain/messages/bodies/compression';
-import { fieldFinder } from '../../domain/messages/bodies/find-field';
-import { textFinder, type Excerpt } from '../../domain/messages/bodies/find-text';
-import { isReadable, lenientText } from '../../domain/messages/bodies/utf8';
-import type { SearchStep, SearchStepArgs } from '../../domain/messages/reading/message-search';
-import type { DecompressedBody, MessageHeaders, MessageListItem } from '../../domain/messages/reading/messages';
-import { ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from '../account/api-request';
-import type { ContentAsker } from '../account/content-access';
-import { decompressBody } from './decompress-body';
-import { encodingOf } from './message';
-import { listItemOf } from './message-page';
-import { rangeScanner } from './range-scanner';
-import { readRange } from './read-range';
+import { detectCompression } from '#domain/messages/bodies/compression.ts';
+import { fieldFinder } from '#domain/messages/bodies/find-field.ts';
+import { textFinder, type Excerpt } from '#domain/messages/bodies/find-text.ts';
+import { isReadable, lenientText } from '#domain/messages/bodies/utf8.ts';
+import type { SearchStep, SearchStepArgs } from '#domain/messages/reading/message-search.ts';
+import type { DecompressedBody, MessageHeaders, MessageListItem } from '#domain/messages/reading/messages.ts';
+import { ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import type { ContentAsker } from '#commands/account/content-access.ts';
+import { decompressBody } from './decompress-body.ts';
+import { encodingOf } from './message.ts';
+import { listItemOf } from './message-page.ts';
+import { rangeScanner } from './range-scanner.ts';
+import { readRange } from './read-range.ts';
 
 type TextFinder = (text: string) => Excerpt | null;
 

@@ -1,13 +1,13 @@
-import type { MessageAt, StreamMessage } from '../../domain/messages/reading/messages';
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import { isSubject } from '../../domain/base/subjects';
-import { err, ok } from '../../lib/result';
-import { storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
-import type { PipelineDeps } from '../deps';
-import { isRefusal, type Queried } from '../account/api-request';
-import { decompressBody } from './decompress-body';
-import { requestMessage } from './request-message';
+import type { MessageAt, StreamMessage } from '#domain/messages/reading/messages.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { err, ok } from '#lib/result.ts';
+import { storedMessageReply, type StoredMessage } from '#wire/ops/stored-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { isRefusal, type Queried } from '#commands/account/api-request.ts';
+import { decompressBody } from './decompress-body.ts';
+import { requestMessage } from './request-message.ts';
 
 /** Fetches one full message from the leader, whose response contains the headers byte for byte. */
 export async function message(

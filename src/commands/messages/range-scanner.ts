@@ -1,13 +1,13 @@
-import { add, approximate, compare, type Count } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
-import { sequencesBefore, type RangeArgs } from '../../domain/messages/reading/message-search';
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { confirmGaps, gapsAtOnce } from './confirm-gaps';
-import { batchBytes, leaderReadMessages, scanLeader, scanReplicas, type ScanResult } from './scan-forward';
+import { add, approximate, compare, type Count } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/message-search.ts';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { confirmGaps, gapsAtOnce } from './confirm-gaps.ts';
+import { batchBytes, leaderReadMessages, scanLeader, scanReplicas, type ScanResult } from './scan-forward.ts';
 
 /** A replica stores no message while it collects a batch, so this is what a publisher may have to wait for. */
 const batchMessages = 5000;

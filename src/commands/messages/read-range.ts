@@ -4,18 +4,18 @@ import {
   sequencesBefore,
   type RangeStep,
   type StepArgs,
-} from '../../domain/messages/reading/message-search';
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import { add, compare, type Count } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
-import { isSubject } from '../../domain/base/subjects';
-import { err, ok } from '../../lib/result';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from '../account/api-request';
-import { leaseFor, type ContentAsker } from '../account/content-access';
-import type { RangeScanner } from './range-scanner';
-import { streamFacts } from './stream-facts';
+} from '#domain/messages/reading/message-search.ts';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { err, ok } from '#lib/result.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { leaseFor, type ContentAsker } from '#commands/account/content-access.ts';
+import type { RangeScanner } from './range-scanner.ts';
+import { streamFacts } from './stream-facts.ts';
 
 /** A step starts no further read after this time, and decompresses no further message after twice as long (ms). */
 const stepMs = 250;

@@ -1,11 +1,11 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import type { AccountQueryName } from '../../contract/contract';
-import type { MessagePage, PageRequest } from '../../domain/messages/reading/messages';
-import { serverMs } from '../../domain/base/time';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import type { AccountQueryName } from '#contract/contract.ts';
+import type { MessagePage, PageRequest } from '#domain/messages/reading/messages.ts';
+import { serverMs } from '#domain/base/time.ts';
 import {
   ask,
   everything,
@@ -13,9 +13,9 @@ import {
   numberedStreams as streams,
   presentUpTo,
   readingCluster,
-} from '../../testing/engine/reading';
-import type { TestPage } from '../../testing/engine/test-page';
-import { createCommands } from '../create-commands';
+} from '#testing/engine/reading.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const present = presentUpTo(300);
 

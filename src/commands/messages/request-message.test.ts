@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { err } from '../../lib/result';
-import { replyOf } from '../../testing/command-session';
-import type { PipelineDeps } from '../deps';
-import { getMessage } from './message';
+import { accountId, domainName, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { err } from '#lib/result.ts';
+import { replyOf } from '#testing/command-session.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { getMessage } from './message.ts';
 
 interface Site {
   readonly prefix?: readonly string[];

@@ -1,16 +1,16 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { approximate } from '../../domain/base/count';
-import { streamKey, streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import { err, ok, type Result } from '../../lib/result';
-import type { Transport } from '../../transport/transport';
-import type { Family } from '../../wire/decoded';
-import { readSingleDirectReply } from '../../wire/ops/direct-reply';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { requestApi, type Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { streamFacts } from './stream-facts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { approximate } from '#domain/base/count.ts';
+import { streamKey, streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { Family } from '#wire/decoded.ts';
+import { readSingleDirectReply } from '#wire/ops/direct-reply.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { requestApi, type Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { streamFacts } from './stream-facts.ts';
 
 /**
  * The reply to `STREAM.MSG.GET` holds the message in base64, and a server closes a leaf node connection over which more

@@ -1,16 +1,16 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { add, compare, type Count } from '../../domain/base/count';
-import type { StreamAddress } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import { isToken } from '../../transport/subject';
-import type { Reply } from '../../transport/transport';
-import { readDirectReply, type DirectReply } from '../../wire/ops/direct-reply';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { AccountConnections } from '../account-connections';
-import type { PipelineDeps } from '../deps';
-import { failureOf, type Queried } from '../account/api-request';
-import { bodyOf, getMessage, type MessageQuery } from './message';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import type { StreamAddress } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isToken } from '#transport/subject.ts';
+import type { Reply } from '#transport/transport.ts';
+import { readDirectReply, type DirectReply } from '#wire/ops/direct-reply.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { AccountConnections } from '#commands/account-connections.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { failureOf, type Queried } from '#commands/account/api-request.ts';
+import { bodyOf, getMessage, type MessageQuery } from './message.ts';
 
 /** Which messages to read, oldest first. */
 export interface ScanRequest {

@@ -1,11 +1,11 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import type { LinesStepArgs, SearchStep } from '../../domain/messages/reading/message-search';
-import type { Count } from '../../domain/base/count';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import type { LinesStepArgs, SearchStep } from '#domain/messages/reading/message-search.ts';
+import type { Count } from '#domain/base/count.ts';
 import {
   ask,
   everything,
@@ -13,8 +13,8 @@ import {
   numberedStreams as streams,
   presentUpTo,
   readingCluster,
-} from '../../testing/engine/reading';
-import { createCommands } from '../create-commands';
+} from '#testing/engine/reading.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const textual = (text: string, matchCase = true) => ({ kind: 'text', text, matchCase }) as const;
 const present = presentUpTo(130);

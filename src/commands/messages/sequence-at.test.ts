@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs, serverMs } from '../../domain/base/time';
-import { replyOf } from '../../testing/command-session';
-import type { PipelineDeps } from '../deps';
-import { sequenceAt } from './sequence-at';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import { replyOf } from '#testing/command-session.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { sequenceAt } from './sequence-at.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const epoch = 1_700_000_000_000;

@@ -1,11 +1,11 @@
-import { add, compare, max, subtract, type Count } from '../../domain/base/count';
-import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import type { ServerMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import type { PipelineDeps } from '../deps';
-import type { Queried } from '../account/api-request';
-import { getMessage } from './message';
-import { streamFacts } from './stream-facts';
+import { add, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { getMessage } from './message.ts';
+import { streamFacts } from './stream-facts.ts';
 
 /**
  * Finds the first message stored at or after a time. From 2.11 on the leader finds it by `start_time`. Older servers

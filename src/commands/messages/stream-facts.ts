@@ -1,9 +1,9 @@
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import type { StreamAddress } from '../../domain/base/ids';
-import { ok } from '../../lib/result';
-import { streamFactsReply } from '../../wire/ops/stream-content';
-import type { PipelineDeps } from '../deps';
-import { requestStreamInfo, type Queried } from '../account/api-request';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import type { StreamAddress } from '#domain/base/ids.ts';
+import { ok } from '#lib/result.ts';
+import { streamFactsReply } from '#wire/ops/stream-content.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
 
 /** Requests a stream's state from its leader. */
 export async function streamFacts(deps: PipelineDeps, place: StreamAddress): Queried<StreamFacts> {

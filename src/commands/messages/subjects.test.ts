@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { replyOf } from '../../testing/command-session';
-import type { PipelineDeps } from '../deps';
-import { subjects } from './subjects';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { replyOf } from '#testing/command-session.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { subjects } from './subjects.ts';
 
 const pageSize = 10;
 

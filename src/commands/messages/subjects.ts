@@ -4,16 +4,16 @@ import {
   sortBranch,
   subjectList,
   type SubjectList,
-} from '../../domain/messages/reading/subject-list';
-import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '../../domain/messages/reading/subjects';
-import { streamPlace, type StreamAddress } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import { isSubject } from '../../domain/base/subjects';
-import { err, ok } from '../../lib/result';
-import { subjectsReply } from '../../wire/ops/stream-content';
-import type { AccountConnections } from '../account-connections';
-import type { PipelineDeps } from '../deps';
-import { requestStreamInfo, type Queried } from '../account/api-request';
+} from '#domain/messages/reading/subject-list.ts';
+import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '#domain/messages/reading/subjects.ts';
+import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { err, ok } from '#lib/result.ts';
+import { subjectsReply } from '#wire/ops/stream-content.ts';
+import type { AccountConnections } from '#commands/account-connections.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
 
 /**
  * A page of 100,000 subjects is about 4 MB, and the server rebuilds the list for each page (ms).

@@ -1,12 +1,12 @@
-import type { Baseline } from '../../domain/actions/arrival/baseline';
-import type { ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
-import type { DurationMs } from '../../domain/base/time';
-import type { PipelineDeps } from '../deps';
-import { runCommand, verifyAgain, type Deliver } from '../run';
-import type { DataVerdict } from './compare-data';
-import { followCopies } from './follow-copies';
-import { stillRunning, type ChangeProgress } from './progress';
-import { prepareBaselines } from './reading';
+import type { Baseline } from '#domain/actions/arrival/baseline.ts';
+import type { ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { runCommand, verifyAgain, type Deliver } from '#commands/run.ts';
+import type { DataVerdict } from './compare-data.ts';
+import { followCopies } from './follow-copies.ts';
+import { stillRunning, type ChangeProgress } from './progress.ts';
+import { prepareBaselines } from './reading.ts';
 
 /**
  * Removing a server and cancelling a move are outcomes of their own, even if a replica stays missing. They wait only this

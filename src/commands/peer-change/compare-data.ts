@@ -1,17 +1,12 @@
-import {
-  judgeArrival,
-  type Arrival,
-  type IsRequested,
-  type ArrivalReading,
-} from '../../domain/actions/arrival/arrival';
-import type { Baseline } from '../../domain/actions/arrival/baseline';
-import { mayHideLoss } from '../../domain/actions/arrival/hidden-losses';
-import { lossOfShortfall } from '../../domain/actions/arrival/shortfall-loss';
-import type { StreamKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
-import { readStreams } from './reading';
+import { judgeArrival, type Arrival, type IsRequested, type ArrivalReading } from '#domain/actions/arrival/arrival.ts';
+import type { Baseline } from '#domain/actions/arrival/baseline.ts';
+import { mayHideLoss } from '#domain/actions/arrival/hidden-losses.ts';
+import { lossOfShortfall } from '#domain/actions/arrival/shortfall-loss.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { readStreams } from './reading.ts';
 
 /** A follower may apply a removal before its leader does, and the record of a request may come after its effect (ms). */
 const settlingTime: DurationMs = 10_000;

@@ -1,16 +1,16 @@
-import type { Baseline } from '../../domain/actions/arrival/baseline';
-import type { Outcome } from '../../domain/actions/commands/command';
-import { isAtRest, leaderOf, peersOf } from '../../domain/actions/preconditions/group';
-import { forgetsUpdatedStreams } from '../../domain/actions/preconditions/min-versions';
-import type { StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { ClusterModel, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isNotResponding } from '../../domain/cluster/model/presence';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
-import { compareData, worstOf, type DataVerdict } from './compare-data';
-import { stillRunning, type ChangeProgress } from './progress';
-import { readStreams } from './reading';
+import type { Baseline } from '#domain/actions/arrival/baseline.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import { isAtRest, leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
+import { forgetsUpdatedStreams } from '#domain/actions/preconditions/min-versions.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { compareData, worstOf, type DataVerdict } from './compare-data.ts';
+import { stillRunning, type ChangeProgress } from './progress.ts';
+import { readStreams } from './reading.ts';
 
 const lookEvery: DurationMs = 500;
 /** A hidden page does not poll streams, so they are read at this interval in any case (ms). */

@@ -1,15 +1,15 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { streamUpdateOf } from '../../domain/actions/commands/stream-update-of';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import { withRealSettings } from '../../domain/config/stream/temporary';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import { leaderOf, operate } from '../../testing/engine/operate';
-import type { TestPage } from '../../testing/engine/test-page';
-import { createCommands } from '../create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { streamUpdateOf } from '#domain/actions/commands/stream-update-of.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { withRealSettings } from '#domain/config/stream/temporary.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { leaderOf, operate } from '#testing/engine/operate.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 let cluster: Cluster;
 const operated = operate(

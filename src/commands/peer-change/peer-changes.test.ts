@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
-import { realSettingsKey } from '../../domain/base/temporary-settings';
-import { commandSession, replyOf } from '../../testing/command-session';
-import { nodeOf, type ScriptedStream } from '../../testing/scripted-server/cluster';
-import { createCommands } from '../create-commands';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { realSettingsKey } from '#domain/base/temporary-settings.ts';
+import { commandSession, replyOf } from '#testing/command-session.ts';
+import { nodeOf, type ScriptedStream } from '#testing/scripted-server/cluster.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const [domain, from] = [domainName(''), serverName('n3')];
 const move = { kind: 'streamMove', stream: streamKey(domain, accountId('APP'), streamName('S')), from } as const;

@@ -1,14 +1,14 @@
-import { stepStateOf } from '../../domain/actions/steps/run-steps';
-import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { RunState } from '../../domain/runs/run';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
-import { send } from '../run';
-import { changeDirectly } from './change-directly';
-import { isRunning, type ChangeProgress } from './progress';
-import { takeDetour } from './take-detour';
+import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
+import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { RunState } from '#domain/runs/run.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { send } from '#commands/run.ts';
+import { changeDirectly } from './change-directly.ts';
+import { isRunning, type ChangeProgress } from './progress.ts';
+import { takeDetour } from './take-detour.ts';
 
 const lookEvery: DurationMs = 500;
 

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../domain/actions/commands/command';
+import type { Outcome } from '#domain/actions/commands/command.ts';
 
 export const stillRunning: Outcome = { kind: 'notVerified', reason: 'running' };
 

@@ -1,12 +1,12 @@
-import type { ArrivalReading } from '../../domain/actions/arrival/arrival';
-import { consumersReadSince, streamsChangedBy, type Baseline } from '../../domain/actions/arrival/baseline';
-import type { Command, Plan } from '../../domain/actions/commands/command';
-import { leaderOf, peersOf } from '../../domain/actions/preconditions/group';
-import type { ServerName, StreamKey } from '../../domain/base/ids';
-import { isReported } from '../../domain/cluster/losses/compare';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { consumersOf } from '../../domain/cluster/model/stream-consumers';
-import type { PipelineDeps } from '../deps';
+import type { ArrivalReading } from '#domain/actions/arrival/arrival.ts';
+import { consumersReadSince, streamsChangedBy, type Baseline } from '#domain/actions/arrival/baseline.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { isReported } from '#domain/cluster/losses/compare.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /** Reads these streams with their consumers now. Leaves out a stream if it has no leader or a peer has not responded. */
 export async function readStreams(

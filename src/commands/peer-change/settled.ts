@@ -1,11 +1,11 @@
-import type { ArrivalReading } from '../../domain/actions/arrival/arrival';
-import { isAtRest, isInSync } from '../../domain/actions/preconditions/group';
-import type { StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { sleep } from '../../lib/waiting';
-import type { PipelineDeps } from '../deps';
-import type { ChangeProgress } from './progress';
-import { readStreams } from './reading';
+import type { ArrivalReading } from '#domain/actions/arrival/arrival.ts';
+import { isAtRest, isInSync } from '#domain/actions/preconditions/group.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { ChangeProgress } from './progress.ts';
+import { readStreams } from './reading.ts';
 
 const firstPause: DurationMs = 100;
 const longestPause: DurationMs = 5000;

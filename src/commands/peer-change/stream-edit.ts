@@ -1,11 +1,11 @@
-import { streamUpdateOf, type StreamUpdate } from '../../domain/actions/commands/stream-update-of';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { readRequestedConfig } from '../../domain/config/schema/compare-config';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import { streamDetailReply } from '../../wire/ops/stream-detail';
-import { requestStreamInfo } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
+import { streamUpdateOf, type StreamUpdate } from '#domain/actions/commands/stream-update-of.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { readRequestedConfig } from '#domain/config/schema/compare-config.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { streamDetailReply } from '#wire/ops/stream-detail.ts';
+import { requestStreamInfo } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 type Change = (config: StreamConfig) => StreamConfig;
 

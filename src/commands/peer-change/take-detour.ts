@@ -3,19 +3,19 @@
  * audited, sent once and verified. Whatever becomes of the steps in between, the real settings are set back as soon as
  * that is safe. They are noted in the stream's metadata, so a finding says what is left if this process ends first.
  */
-import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
-import { changesPeers, verifyDeadlineOf } from '../../domain/actions/rules/actions';
-import type { StreamKey } from '../../domain/base/ids';
-import { withLimitsRetention, withRealSettings } from '../../domain/config/stream/temporary';
-import { runAudited } from '../audited';
-import type { PipelineDeps } from '../deps';
-import { planUnattended, recheck, runCommand, send } from '../run';
-import { changeDirectly, withData } from './change-directly';
-import { followCopies } from './follow-copies';
-import { stillRunning, type ChangeProgress } from './progress';
-import { prepareBaselines } from './reading';
-import { awaitSettled } from './settled';
-import { editOf, afterChange } from './stream-edit';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { changesPeers, verifyDeadlineOf } from '#domain/actions/rules/actions.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { withLimitsRetention, withRealSettings } from '#domain/config/stream/temporary.ts';
+import { runAudited } from '#commands/audited.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { planUnattended, recheck, runCommand, send } from '#commands/run.ts';
+import { changeDirectly, withData } from './change-directly.ts';
+import { followCopies } from './follow-copies.ts';
+import { stillRunning, type ChangeProgress } from './progress.ts';
+import { prepareBaselines } from './reading.ts';
+import { awaitSettled } from './settled.ts';
+import { editOf, afterChange } from './stream-edit.ts';
 
 /** How often to try setting the stream back. A busy stream can change between a plan and its check. */
 const maxAttempts = 5;

@@ -1,17 +1,17 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import type { Publication } from '../../domain/publishing/publish';
-import { storedSubject } from '../../domain/publishing/publish-subject';
-import { isRollup, rolledUpSubjects } from '../../domain/publishing/rollup';
-import { additionOf, canDisplace } from '../../domain/publishing/room';
-import { err, ok } from '../../lib/result';
-import { streamDetailReply } from '../../wire/ops/stream-detail';
-import { requestStreamInfo, type Queried } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
-import { getMessage } from '../messages/message';
-import { readRoom, wouldDisplace } from './room';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { Publication } from '#domain/publishing/publish.ts';
+import { storedSubject } from '#domain/publishing/publish-subject.ts';
+import { isRollup, rolledUpSubjects } from '#domain/publishing/rollup.ts';
+import { additionOf, canDisplace } from '#domain/publishing/room.ts';
+import { err, ok } from '#lib/result.ts';
+import { streamDetailReply } from '#wire/ops/stream-detail.ts';
+import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { getMessage } from '#commands/messages/message.ts';
+import { readRoom, wouldDisplace } from './room.ts';
 
 /** A stream with the settings that its leader has just reported. */
 export interface PublishTarget {

@@ -9,23 +9,23 @@ import {
   type PublishManyArgs,
   type PublishManyReport,
   type ReceivingStream,
-} from '../../domain/publishing/publish';
-import { storedSubject, subjectRefusal } from '../../domain/publishing/publish-subject';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { isRollup } from '../../domain/publishing/rollup';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import { sendOnce, subjectOf } from '../../transport/account-client';
-import type { Transport } from '../../transport/transport';
-import { pubAckReply } from '../../wire/ops/pub-ack';
-import type { PipelineDeps } from '../deps';
-import { refusalOf, type Queried } from '../account/api-request';
-import type { JobContext, JobStarter } from '../account/jobs';
-import { clientFailure, ownConnection } from '../account/own-connection';
-import { noteCopies } from '../failures/note-copies';
-import { canHarm, countHarmless, readTarget, type PublishTarget } from './harmless';
-import { planRollup } from './rollup';
+} from '#domain/publishing/publish.ts';
+import { storedSubject, subjectRefusal } from '#domain/publishing/publish-subject.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { isRollup } from '#domain/publishing/rollup.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sendOnce, subjectOf } from '#transport/account-client.ts';
+import type { Transport } from '#transport/transport.ts';
+import { pubAckReply } from '#wire/ops/pub-ack.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { refusalOf, type Queried } from '#commands/account/api-request.ts';
+import type { JobContext, JobStarter } from '#commands/account/jobs.ts';
+import { clientFailure, ownConnection } from '#commands/account/own-connection.ts';
+import { noteCopies } from '#commands/failures/note-copies.ts';
+import { canHarm, countHarmless, readTarget, type PublishTarget } from './harmless.ts';
+import { planRollup } from './rollup.ts';
 
 /** Leaders acknowledge within about 10 ms, or within a second or two after an election (ms). */
 const ackDeadline: DurationMs = 5000;

@@ -1,13 +1,13 @@
-import { rolledUpSubjects, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
-import { add, type Count } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import { ok } from '../../lib/result';
-import { streamInfoReply } from '../../wire/ops/stream-info';
-import { countMatching } from '../asset-preflight';
-import type { PipelineDeps } from '../deps';
-import { checkAcks } from '../plan-facts';
-import { requestStreamInfo, type Queried } from '../account/api-request';
+import { rolledUpSubjects, type RollupArgs, type RollupPlan } from '#domain/publishing/rollup.ts';
+import { add, type Count } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { ok } from '#lib/result.ts';
+import { streamInfoReply } from '#wire/ops/stream-info.ts';
+import { countMatching } from '#commands/asset-preflight.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { checkAcks } from '#commands/plan-facts.ts';
+import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
 
 /** Asks the stream's leader how much a message would purge. */
 export async function planRollup(deps: PipelineDeps, args: RollupArgs): Queried<RollupPlan> {

@@ -1,21 +1,15 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import {
-  canDisplace,
-  roomFor,
-  type AddedMessage,
-  type StreamFill,
-  type SubjectFill,
-} from '../../domain/publishing/room';
-import { ok } from '../../lib/result';
-import { streamInfoReply } from '../../wire/ops/stream-info';
-import { isRefusal, requestStreamInfo, type Queried } from '../account/api-request';
-import { countMatching, requestMessageHead } from '../asset-preflight';
-import type { PipelineDeps } from '../deps';
-import { leaderReadMessages, scanLeader } from '../messages/scan-forward';
-import { listConsumerStates } from '../stored-messages';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { canDisplace, roomFor, type AddedMessage, type StreamFill, type SubjectFill } from '#domain/publishing/room.ts';
+import { ok } from '#lib/result.ts';
+import { streamInfoReply } from '#wire/ops/stream-info.ts';
+import { isRefusal, requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import { countMatching, requestMessageHead } from '#commands/asset-preflight.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';
+import { listConsumerStates } from '#commands/stored-messages.ts';
 
 export const wouldDisplace: AccountQueryFailure = { kind: 'notSent', reason: 'wouldDisplace' };
 

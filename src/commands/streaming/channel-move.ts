@@ -1,15 +1,15 @@
-import { copyingStream } from '../../domain/streaming/move/configs';
-import { isPassing, stopsCopy } from '../../domain/streaming/move/hindrances';
-import { readStreamMark } from '../../domain/streaming/move/marks';
-import type { ChannelPlan, ChannelProgress, MoveTrouble } from '../../domain/streaming/move/move';
-import { gapsIn, type ChannelCopy, type TargetStream } from '../../domain/streaming/move/target';
-import type { ChannelReport } from '../../domain/streaming/system/channel';
-import { err, ok } from '../../lib/result';
-import { ChannelSource } from './channel-source';
-import { targetSilent, type Attempt, type MoveContext } from './context';
-import { copyRange, purgePlaceholders, trim, type CopyCounts, type CopyEnds } from './copy-range';
-import { emptyProof, extendProof, type RangeProof } from './proof';
-import { StreamApi } from './target-stream';
+import { copyingStream } from '#domain/streaming/move/configs.ts';
+import { isPassing, stopsCopy } from '#domain/streaming/move/hindrances.ts';
+import { readStreamMark } from '#domain/streaming/move/marks.ts';
+import type { ChannelPlan, ChannelProgress, MoveTrouble } from '#domain/streaming/move/move.ts';
+import { gapsIn, type ChannelCopy, type TargetStream } from '#domain/streaming/move/target.ts';
+import type { ChannelReport } from '#domain/streaming/system/channel.ts';
+import { err, ok } from '#lib/result.ts';
+import { ChannelSource } from './channel-source.ts';
+import { targetSilent, type Attempt, type MoveContext } from './context.ts';
+import { copyRange, purgePlaceholders, trim, type CopyCounts, type CopyEnds } from './copy-range.ts';
+import { emptyProof, extendProof, type RangeProof } from './proof.ts';
+import { StreamApi } from './target-stream.ts';
 
 /** Sequences in one turn, so that a long channel does not keep the others waiting while they expire. */
 const maxTurn = 25_000;

@@ -1,10 +1,10 @@
-import type { ChannelMessage, MessageStamp } from '../../domain/streaming/move/digest';
-import { ownClientPrefix } from '../../domain/streaming/move/names';
-import type { ChannelReport } from '../../domain/streaming/system/channel';
-import { randomId } from '../../lib/random-id';
-import { err, ok } from '../../lib/result';
-import { sourceSilent, twoActive, type Attempt, type SourceContext } from './context';
-import { patience, withSubscription, type ChannelReader } from './streaming-client';
+import type { ChannelMessage, MessageStamp } from '#domain/streaming/move/digest.ts';
+import { ownClientPrefix } from '#domain/streaming/move/names.ts';
+import type { ChannelReport } from '#domain/streaming/system/channel.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok } from '#lib/result.ts';
+import { sourceSilent, twoActive, type Attempt, type SourceContext } from './context.ts';
+import { patience, withSubscription, type ChannelReader } from './streaming-client.ts';
 
 /** Messages and bytes on their way at once. This is all that a move holds in memory for a channel. */
 const maxWindow = 1024;

@@ -1,8 +1,8 @@
-import type { StreamingSource } from '../../collect/streaming/streaming-source';
-import type { Command, Outcome } from '../../domain/actions/commands/command';
-import type { MoveChoices, MovePlan, MoveRefusal, MoveTrouble } from '../../domain/streaming/move/move';
-import type { Result } from '../../lib/result';
-import type { PipelineDeps } from '../deps';
+import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { Result } from '#lib/result.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 /** What it takes to be a client of NATS Streaming. */
 export interface SourceContext {

@@ -1,11 +1,11 @@
-import type { ChannelMessage } from '../../domain/streaming/move/digest';
-import { gapSubject } from '../../domain/streaming/move/names';
-import { ok } from '../../lib/result';
-import { nextBatch, type ChannelSource } from './channel-source';
-import type { Attempt, MoveContext } from './context';
-import { withWriter, type StreamWriter } from './stream-writer';
-import type { ChannelReader } from './streaming-client';
-import type { StreamApi } from './target-stream';
+import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
+import { gapSubject } from '#domain/streaming/move/names.ts';
+import { ok } from '#lib/result.ts';
+import { nextBatch, type ChannelSource } from './channel-source.ts';
+import type { Attempt, MoveContext } from './context.ts';
+import { withWriter, type StreamWriter } from './stream-writer.ts';
+import type { ChannelReader } from './streaming-client.ts';
+import type { StreamApi } from './target-stream.ts';
 
 /** A channel and its stream. */
 export interface CopyEnds {

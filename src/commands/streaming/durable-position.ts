@@ -1,11 +1,11 @@
-import { durableIdentity, planConsumers, type DurablePosition } from '../../domain/streaming/move/durables';
-import type { ConsumerPlan } from '../../domain/streaming/move/move';
-import { ownClientPrefix } from '../../domain/streaming/move/names';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { sourceSilent, type Attempt, type MoveContext } from './context';
-import type { CopyEnds } from './copy-range';
-import { patience, withSubscription, type ChannelReader } from './streaming-client';
+import { durableIdentity, planConsumers, type DurablePosition } from '#domain/streaming/move/durables.ts';
+import type { ConsumerPlan } from '#domain/streaming/move/move.ts';
+import { ownClientPrefix } from '#domain/streaming/move/names.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { sourceSilent, type Attempt, type MoveContext } from './context.ts';
+import type { CopyEnds } from './copy-range.ts';
+import { patience, withSubscription, type ChannelReader } from './streaming-client.ts';
 
 /** Between looks at a durable (ms). */
 const lookEvery = 50;

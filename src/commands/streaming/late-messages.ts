@@ -1,7 +1,7 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { ChannelPlan, MovePlan } from '../../domain/streaming/move/move';
-import { ChannelSource } from './channel-source';
-import { inParallel, type SourceContext } from './context';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ChannelPlan, MovePlan } from '#domain/streaming/move/move.ts';
+import { ChannelSource } from './channel-source.ts';
+import { inParallel, type SourceContext } from './context.ts';
 
 /** Each reading is a subscription, so one of a channel that looks the same is used for this long (ms). */
 const maxAge: DurationMs = 60_000;

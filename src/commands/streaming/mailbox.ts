@@ -1,7 +1,7 @@
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { MoveTrouble } from '../../domain/streaming/move/move';
-import { err, ok, type Result } from '../../lib/result';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import { err, ok, type Result } from '#lib/result.ts';
 
 const linger: DurationMs = 20;
 

@@ -1,15 +1,15 @@
-import type { StreamingSource } from '../../collect/streaming/streaming-source';
-import { caveatsOf } from '../../domain/streaming/move/caveats';
-import type { MoveChoices, MovedChannel, MovePlan, MoveRefusal, MoveReport } from '../../domain/streaming/move/move';
-import { isPrefix } from '../../domain/streaming/move/names';
-import { neededClientIds } from '../../domain/streaming/move/obstacles';
-import { planChannels } from '../../domain/streaming/move/plan';
-import { copiesAmong, type ChannelCopy } from '../../domain/streaming/move/target';
-import { versionRefusal } from '../../domain/streaming/move/target-version';
-import { err, ok, type Result } from '../../lib/result';
-import { ownConnection } from '../account/own-connection';
-import type { PipelineDeps } from '../deps';
-import { consumerMarks, readTarget } from './read-target';
+import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
+import { caveatsOf } from '#domain/streaming/move/caveats.ts';
+import type { MoveChoices, MovedChannel, MovePlan, MoveRefusal, MoveReport } from '#domain/streaming/move/move.ts';
+import { isPrefix } from '#domain/streaming/move/names.ts';
+import { neededClientIds } from '#domain/streaming/move/obstacles.ts';
+import { planChannels } from '#domain/streaming/move/plan.ts';
+import { copiesAmong, type ChannelCopy } from '#domain/streaming/move/target.ts';
+import { versionRefusal } from '#domain/streaming/move/target-version.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { consumerMarks, readTarget } from './read-target.ts';
 
 type Planning<Value> = Promise<Result<Value, MoveRefusal>>;
 

@@ -1,12 +1,12 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { moving, range, sequencesOf } from '../../testing/engine/move';
-import { simulateStreamingServer } from '../../testing/fakes/streaming-server';
-import { createCommands } from '../create-commands';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { moving, range, sequencesOf } from '#testing/engine/move.ts';
+import { simulateStreamingServer } from '#testing/fakes/streaming-server.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 describeLines('2.10')('a move from a simulated NATS Streaming server to nats-server %s', (line) => {
   it('skips gaps and what has expired, makes up for lost messages, and places a durable exactly', async () => {

@@ -1,18 +1,18 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { keepDurableOnline, readChannel, startPublisher } from '../../../scripts/streaming/client.ts';
-import { leaveDurable, publishMany } from '../../../scripts/streaming/fill.ts';
-import { ensureStreamingServer } from '../../../scripts/streaming/ensure.ts';
-import { startStreamingGroup, startStreamingPartitions } from '../../../scripts/streaming/system.ts';
-import { moving, range, sequencesOf } from '../../testing/engine/move';
-import { signInTo } from '../../testing/engine/streaming-sign-in';
-import { createCommands } from '../create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { keepDurableOnline, readChannel, startPublisher } from '#scripts/streaming/client.ts';
+import { leaveDurable, publishMany } from '#scripts/streaming/fill.ts';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { startStreamingGroup, startStreamingPartitions } from '#scripts/streaming/system.ts';
+import { moving, range, sequencesOf } from '#testing/engine/move.ts';
+import { signInTo } from '#testing/engine/streaming-sign-in.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const { path: binary } = await ensureStreamingServer();
 

@@ -1,15 +1,15 @@
-import type { StreamingSource } from '../../collect/streaming/streaming-source';
-import { accountOf } from '../../domain/actions/commands/account-of';
-import type { Command, CommandPort, Outcome } from '../../domain/actions/commands/command';
-import { stopsCopy, unswitched } from '../../domain/streaming/move/hindrances';
-import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
-import { err, ok, type Result } from '../../lib/result';
-import type { PipelineDeps } from '../deps';
-import type { SourceContext } from './context';
-import { LateMessages } from './late-messages';
-import { makePlan } from './make-plan';
-import { RunningMove } from './running-move';
-import { discoverSubject, tryConnecting } from './streaming-client';
+import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
+import { accountOf } from '#domain/actions/commands/account-of.ts';
+import type { Command, CommandPort, Outcome } from '#domain/actions/commands/command.ts';
+import { stopsCopy, unswitched } from '#domain/streaming/move/hindrances.ts';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '#domain/streaming/move/move.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import type { SourceContext } from './context.ts';
+import { LateMessages } from './late-messages.ts';
+import { makePlan } from './make-plan.ts';
+import { RunningMove } from './running-move.ts';
+import { discoverSubject, tryConnecting } from './streaming-client.ts';
 
 /** A session's moves from NATS Streaming, one at a time. A move does not depend on the page that started it. */
 export class Mover {

@@ -1,19 +1,19 @@
-import { ackBody, parseAckSubject } from '../../domain/account/consume';
-import { consumerKey, consumerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { movedConsumer } from '../../domain/streaming/move/configs';
-import { consumerStart, rangesText, type DurablePosition } from '../../domain/streaming/move/durables';
-import type { ConsumerPlan, MovedDurable } from '../../domain/streaming/move/move';
-import { gapsIn, lowestLimit, type TargetStream } from '../../domain/streaming/move/target';
-import { err, ok } from '../../lib/result';
-import { sendOnce, subjectOf } from '../../transport/account-client';
-import { openPipe } from '../../transport/pipe';
-import { consumerInfoReply } from '../../wire/ops/consumer-info';
-import { failureOf } from '../account/api-request';
-import { targetSilent, type Attempt } from './context';
-import type { CopyEnds } from './copy-range';
-import { patience } from './streaming-client';
-import { targetTrouble } from './target-stream';
+import { ackBody, parseAckSubject } from '#domain/account/consume.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { movedConsumer } from '#domain/streaming/move/configs.ts';
+import { consumerStart, rangesText, type DurablePosition } from '#domain/streaming/move/durables.ts';
+import type { ConsumerPlan, MovedDurable } from '#domain/streaming/move/move.ts';
+import { gapsIn, lowestLimit, type TargetStream } from '#domain/streaming/move/target.ts';
+import { err, ok } from '#lib/result.ts';
+import { sendOnce, subjectOf } from '#transport/account-client.ts';
+import { openPipe } from '#transport/pipe.ts';
+import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
+import { failureOf } from '#commands/account/api-request.ts';
+import { targetSilent, type Attempt } from './context.ts';
+import type { CopyEnds } from './copy-range.ts';
+import { patience } from './streaming-client.ts';
+import { targetTrouble } from './target-stream.ts';
 
 /** While a consumer is being placed, nothing may be redelivered (ms). */
 const placingAckWait: DurationMs = 3_600_000;

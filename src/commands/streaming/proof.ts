@@ -1,13 +1,13 @@
-import { parseAckSubject } from '../../domain/account/consume';
-import { MessageDigest } from '../../domain/streaming/move/digest';
-import { timestampIn } from '../../domain/streaming/move/names';
-import { lowestLimit } from '../../domain/streaming/move/target';
-import { err, ok } from '../../lib/result';
-import { consumerInfoReply } from '../../wire/ops/consumer-info';
-import { nextBatch } from './channel-source';
-import { targetSilent, type Attempt } from './context';
-import type { CopyEnds } from './copy-range';
-import { withTemporaryConsumer } from './temporary-consumer';
+import { parseAckSubject } from '#domain/account/consume.ts';
+import { MessageDigest } from '#domain/streaming/move/digest.ts';
+import { timestampIn } from '#domain/streaming/move/names.ts';
+import { lowestLimit } from '#domain/streaming/move/target.ts';
+import { err, ok } from '#lib/result.ts';
+import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
+import { nextBatch } from './channel-source.ts';
+import { targetSilent, type Attempt } from './context.ts';
+import type { CopyEnds } from './copy-range.ts';
+import { withTemporaryConsumer } from './temporary-consumer.ts';
 
 /** The sequences from `firstSeq` to `lastSeq` were read from the channel and from the stream, and are the same. */
 export interface RangeProof {

@@ -1,18 +1,18 @@
-import { requestOwnUser } from '../../collect/access/own-user';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { streamKey, streamName } from '../../domain/base/ids';
-import { placementContext } from '../../domain/cluster/placement/constraints';
-import { serverLimits } from '../../domain/config/stream/context';
-import { mayPublish } from '../../domain/session/access/rights';
-import { readConsumerMark, type ConsumerMark } from '../../domain/streaming/move/marks';
-import type { MoveChoices } from '../../domain/streaming/move/move';
-import { copiesAmong, type TargetAccount } from '../../domain/streaming/move/target';
-import { err, ok } from '../../lib/result';
-import { targetStreamPage } from '../../wire/ops/account';
-import { accountLimits, pages, streamConsumers } from '../account/account';
-import type { Queried } from '../account/api-request';
-import { ownConnection } from '../account/own-connection';
-import type { PipelineDeps } from '../deps';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { streamKey, streamName } from '#domain/base/ids.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import { serverLimits } from '#domain/config/stream/context.ts';
+import { mayPublish } from '#domain/session/access/rights.ts';
+import { readConsumerMark, type ConsumerMark } from '#domain/streaming/move/marks.ts';
+import type { MoveChoices } from '#domain/streaming/move/move.ts';
+import { copiesAmong, type TargetAccount } from '#domain/streaming/move/target.ts';
+import { err, ok } from '#lib/result.ts';
+import { targetStreamPage } from '#wire/ops/account.ts';
+import { accountLimits, pages, streamConsumers } from '#commands/account/account.ts';
+import type { Queried } from '#commands/account/api-request.ts';
+import { ownConnection } from '#commands/account/own-connection.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 type MarksByName = ReadonlyMap<string, ConsumerMark | null>;
 

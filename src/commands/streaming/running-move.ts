@@ -1,16 +1,16 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { serverLimits } from '../../domain/config/stream/context';
-import type { RunDriver, RunStatus } from '../../domain/runs/run';
-import { blockedIn, unswitched } from '../../domain/streaming/move/hindrances';
-import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '../../domain/streaming/move/move';
-import { paceOf, withSample, type PaceSample } from '../../domain/streaming/move/pace';
-import { sleep } from '../../lib/waiting';
-import { ChannelMove } from './channel-move';
-import { inParallel, sourceSilent, twoActive, type MoveContext } from './context';
-import { makePlan } from './make-plan';
-import { roomOf } from './read-target';
-import { switchOver } from './switch-over';
-import { probeAckPending } from './temporary-consumer';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { serverLimits } from '#domain/config/stream/context.ts';
+import type { RunDriver, RunStatus } from '#domain/runs/run.ts';
+import { blockedIn, unswitched } from '#domain/streaming/move/hindrances.ts';
+import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '#domain/streaming/move/move.ts';
+import { paceOf, withSample, type PaceSample } from '#domain/streaming/move/pace.ts';
+import { sleep } from '#lib/waiting.ts';
+import { ChannelMove } from './channel-move.ts';
+import { inParallel, sourceSilent, twoActive, type MoveContext } from './context.ts';
+import { makePlan } from './make-plan.ts';
+import { roomOf } from './read-target.ts';
+import { switchOver } from './switch-over.ts';
+import { probeAckPending } from './temporary-consumer.ts';
 
 /** Between rounds once the copy has caught up, or while nothing can be copied (ms). */
 const roundPause: DurationMs = 1000;

@@ -1,16 +1,16 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { readChannel } from '../../../scripts/streaming/client.ts';
-import { publishMany } from '../../../scripts/streaming/fill.ts';
-import { ensureStreamingServer } from '../../../scripts/streaming/ensure.ts';
-import { startStreamingGroup, type StreamingServers } from '../../../scripts/streaming/system.ts';
-import { report } from '../../testing/bench-results';
-import { moving } from '../../testing/engine/move';
-import { signInTo } from '../../testing/engine/streaming-sign-in';
-import { held } from '../../testing/held-memory';
-import { createCommands } from '../create-commands';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { readChannel } from '#scripts/streaming/client.ts';
+import { publishMany } from '#scripts/streaming/fill.ts';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { startStreamingGroup, type StreamingServers } from '#scripts/streaming/system.ts';
+import { report } from '#testing/bench-results.ts';
+import { moving } from '#testing/engine/move.ts';
+import { signInTo } from '#testing/engine/streaming-sign-in.ts';
+import { held } from '#testing/held-memory.ts';
+import { createCommands } from '#commands/create-commands.ts';
 
 const body = new Uint8Array(200).fill(120);
 let cluster: Cluster;

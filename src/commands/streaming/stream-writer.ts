@@ -1,15 +1,15 @@
-import type { ChannelMessage } from '../../domain/streaming/move/digest';
-import type { MoveTrouble } from '../../domain/streaming/move/move';
-import { copySubject, gapSubject, timestampHeader } from '../../domain/streaming/move/names';
-import { err, ok } from '../../lib/result';
-import { openPipe } from '../../transport/pipe';
-import { subject, tokens, type Subject } from '../../transport/subject';
-import { pubAckReply } from '../../wire/ops/pub-ack';
-import { failureOf, refusalOf } from '../account/api-request';
-import { targetSilent, type Attempt, type MoveContext } from './context';
-import { Mailbox } from './mailbox';
-import { patience } from './streaming-client';
-import { targetTrouble, type StreamApi } from './target-stream';
+import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
+import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import { copySubject, gapSubject, timestampHeader } from '#domain/streaming/move/names.ts';
+import { err, ok } from '#lib/result.ts';
+import { openPipe } from '#transport/pipe.ts';
+import { subject, tokens, type Subject } from '#transport/subject.ts';
+import { pubAckReply } from '#wire/ops/pub-ack.ts';
+import { failureOf, refusalOf } from '#commands/account/api-request.ts';
+import { targetSilent, type Attempt, type MoveContext } from './context.ts';
+import { Mailbox } from './mailbox.ts';
+import { patience } from './streaming-client.ts';
+import { targetTrouble, type StreamApi } from './target-stream.ts';
 
 export interface StreamWriter {
   /** Of consecutive sequences. */

@@ -1,12 +1,12 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { ChannelMessage } from '../../domain/streaming/move/digest';
-import type { MoveTrouble } from '../../domain/streaming/move/move';
-import { ownClientPrefix } from '../../domain/streaming/move/names';
-import { randomId } from '../../lib/random-id';
-import { err, ok } from '../../lib/result';
-import { sendOnce, subjectOf } from '../../transport/account-client';
-import { openPipe, type Pipe } from '../../transport/pipe';
-import type { Transport, TransportError } from '../../transport/transport';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
+import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import { ownClientPrefix } from '#domain/streaming/move/names.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok } from '#lib/result.ts';
+import { sendOnce, subjectOf } from '#transport/account-client.ts';
+import { openPipe, type Pipe } from '#transport/pipe.ts';
+import type { Transport, TransportError } from '#transport/transport.ts';
 import {
   acknowledgement,
   channelMessage,
@@ -16,9 +16,9 @@ import {
   subscriptionRequest,
   subscriptionResponse,
   type SubscriptionOptions,
-} from '../../wire/ops/streaming-client';
-import { sourceSilent, type Attempt, type SourceContext } from './context';
-import { Mailbox } from './mailbox';
+} from '#wire/ops/streaming-client.ts';
+import { sourceSilent, type Attempt, type SourceContext } from './context.ts';
+import { Mailbox } from './mailbox.ts';
 
 /** Long enough for a server that syncs a busy disk, short enough to notice a failover (ms). */
 export const patience: DurationMs = 4000;

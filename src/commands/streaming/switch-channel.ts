@@ -1,15 +1,15 @@
-import { consumerKey, consumerName } from '../../domain/base/ids';
-import { isLimit } from '../../domain/config/stream/context';
-import { streamWithInFlight, switchedStream } from '../../domain/streaming/move/configs';
-import { isAtPosition, planConsumers } from '../../domain/streaming/move/durables';
-import { isPassing } from '../../domain/streaming/move/hindrances';
-import type { ChannelPlan, MovedDurable, SwitchHindrance } from '../../domain/streaming/move/move';
-import { err, ok } from '../../lib/result';
-import type { ChannelMove } from './channel-move';
-import { targetSilent, type Attempt } from './context';
-import { readPosition } from './durable-position';
-import { placeConsumer } from './place-consumer';
-import { consumerMarks } from './read-target';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import { isLimit } from '#domain/config/stream/context.ts';
+import { streamWithInFlight, switchedStream } from '#domain/streaming/move/configs.ts';
+import { isAtPosition, planConsumers } from '#domain/streaming/move/durables.ts';
+import { isPassing } from '#domain/streaming/move/hindrances.ts';
+import type { ChannelPlan, MovedDurable, SwitchHindrance } from '#domain/streaming/move/move.ts';
+import { err, ok } from '#lib/result.ts';
+import type { ChannelMove } from './channel-move.ts';
+import { targetSilent, type Attempt } from './context.ts';
+import { readPosition } from './durable-position.ts';
+import { placeConsumer } from './place-consumer.ts';
+import { consumerMarks } from './read-target.ts';
 
 /**
  * Gives each durable of a channel its consumer. `placed`: the names of those that this switch has made, which stay if

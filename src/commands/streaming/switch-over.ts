@@ -1,11 +1,11 @@
-import type { DurationMs } from '../../domain/base/time';
-import { hindrancesBetween, isPassing, unswitched } from '../../domain/streaming/move/hindrances';
-import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '../../domain/streaming/move/move';
-import { err, ok, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import type { ChannelMove } from './channel-move';
-import { inParallel, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
-import { moveDurables, openStream } from './switch-channel';
+import type { DurationMs } from '#domain/base/time.ts';
+import { hindrancesBetween, isPassing, unswitched } from '#domain/streaming/move/hindrances.ts';
+import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '#domain/streaming/move/move.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { ChannelMove } from './channel-move.ts';
+import { inParallel, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context.ts';
+import { moveDurables, openStream } from './switch-channel.ts';
 
 /** No channel may receive a message for this long before the durables are touched (ms). */
 const quietTime: DurationMs = 2000;

@@ -1,9 +1,9 @@
-import { second } from '../../domain/config/schema/duration';
-import { ownConsumerPrefix } from '../../domain/streaming/move/names';
-import { randomId } from '../../lib/random-id';
-import { ok } from '../../lib/result';
-import type { Attempt } from './context';
-import type { CopyEnds } from './copy-range';
+import { second } from '#domain/config/schema/duration.ts';
+import { ownConsumerPrefix } from '#domain/streaming/move/names.ts';
+import { randomId } from '#lib/random-id.ts';
+import { ok } from '#lib/result.ts';
+import type { Attempt } from './context.ts';
+import type { CopyEnds } from './copy-range.ts';
 
 /** "Consumer max ack pending exceeds system limit of {limit}." */
 const ackPendingExceeded = 10121;

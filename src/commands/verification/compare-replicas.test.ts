@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
-import { ok } from '../../lib/result';
-import { englishTranslator } from '../../text/english';
-import { describeComparison } from '../../text/verification';
-import { compareReplicas } from './compare-replicas';
-import { digestOf } from './digest';
+import { serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { ok } from '#lib/result.ts';
+import { englishTranslator } from '#text/english.ts';
+import { describeComparison } from '#text/verification.ts';
+import { compareReplicas } from './compare-replicas.ts';
+import { digestOf } from './digest.ts';
 
 /** A message's digest after this many waits, or `null` if the replica lacks it. */
 type Replica = (seq: number, waits: number) => number | null;

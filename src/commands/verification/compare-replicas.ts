@@ -1,9 +1,9 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { withDifference, type Comparison, type Digests } from '../../domain/cluster/verification/comparison';
-import { err, ok } from '../../lib/result';
-import type { DigestedMessage, ReplicaReader, ComparedRange, Tried } from './reader';
-import { ReplicaDigests } from './replica-digests';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { withDifference, type Comparison, type Digests } from '#domain/cluster/verification/comparison.ts';
+import { err, ok } from '#lib/result.ts';
+import type { DigestedMessage, ReplicaReader, ComparedRange, Tried } from './reader.ts';
+import { ReplicaDigests } from './replica-digests.ts';
 
 /*
  * Replicas are read one after another while the stream changes, so their digests differ wherever a message was stored or

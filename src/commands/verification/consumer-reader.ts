@@ -1,13 +1,13 @@
-import { parseAckSubject } from '../../domain/account/consume';
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { pull, type Pulled, type PulledMessage } from '../../transport/account-client';
-import { subject } from '../../transport/subject';
-import { failureOf } from '../account/api-request';
-import { digestOfDelivered } from './digest';
-import { withConsumerOn } from './placed-consumer';
+import { parseAckSubject } from '#domain/account/consume.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { pull, type Pulled, type PulledMessage } from '#transport/account-client.ts';
+import { subject } from '#transport/subject.ts';
+import { failureOf } from '#commands/account/api-request.ts';
+import { digestOfDelivered } from './digest.ts';
+import { withConsumerOn } from './placed-consumer.ts';
 import {
   hindranceOf,
   maxFailures,
@@ -17,8 +17,8 @@ import {
   type ReadContext,
   type ReplicaReader,
   type Tried,
-} from './reader';
-import { ReadWindow } from './read-window';
+} from './reader.ts';
+import { ReadWindow } from './read-window.ts';
 
 const batchMessages = 2000;
 

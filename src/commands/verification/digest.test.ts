@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { digestOf } from './digest';
+import { digestOf } from './digest.ts';
 
 it.each([1, 4, 7, 130])('changes with the subject, the headers, and each byte of a body of %i', (size) => {
   const body = new Uint8Array(size);

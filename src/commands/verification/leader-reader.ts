@@ -1,10 +1,10 @@
-import type { RefusalReason } from '../../domain/actions/commands/refusal';
-import type { ServerName } from '../../domain/base/ids';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import { batchBytes, scanLeader } from '../messages/scan-forward';
-import { digestOf } from './digest';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
+import { digestOf } from './digest.ts';
 import {
   askLeader,
   hindranceOf,
@@ -15,7 +15,7 @@ import {
   type ReadContext,
   type ReplicaReader,
   type Tried,
-} from './reader';
+} from './reader.ts';
 
 /** Steps the leader `from` down, in favour of `to` where servers allow a choice. Resolves with why it may not. */
 export type StepDown = (from: ServerName, to: ServerName) => Promise<RefusalReason | null>;

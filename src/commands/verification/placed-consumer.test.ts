@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { err, ok } from '../../lib/result';
-import { withConsumerOn } from './placed-consumer';
-import type { ReadContext } from './reader';
+import { serverName } from '#domain/base/ids.ts';
+import { err, ok } from '#lib/result.ts';
+import { withConsumerOn } from './placed-consumer.ts';
+import type { ReadContext } from './reader.ts';
 
 const on = (leader: string) => ({ cluster: { leader }, config: {} });
 const refused = (err_code: number, description: string) => ({ error: { code: 400, err_code, description } });

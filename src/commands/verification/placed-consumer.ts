@@ -1,11 +1,11 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { readerPrefix } from '../../domain/cluster/verification/readers';
-import { randomId } from '../../lib/random-id';
-import { err, ok } from '../../lib/result';
-import { placedConsumerReply, type PlacedConsumer } from '../../wire/ops/verification';
-import { failureOf, isRefusal, refusalOf } from '../account/api-request';
-import { hindranceOf, type ReadContext, type Tried } from './reader';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { readerPrefix } from '#domain/cluster/verification/readers.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok } from '#lib/result.ts';
+import { placedConsumerReply, type PlacedConsumer } from '#wire/ops/verification.ts';
+import { failureOf, isRefusal, refusalOf } from '#commands/account/api-request.ts';
+import { hindranceOf, type ReadContext, type Tried } from './reader.ts';
 
 /** After this long without a pull, the server deletes the consumer by itself (ms). */
 const inactivity: DurationMs = 10_000;

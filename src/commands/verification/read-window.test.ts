@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ReadWindow } from './read-window';
+import { ReadWindow } from './read-window.ts';
 
 /** The window after twenty batches of at most `available` bytes. */
 function settled(bytesPerMs: number, available = Infinity, window = new ReadWindow()) {

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 const [minBytes, maxBytes] = [32 * 1024, 2 * 1024 * 1024];
 /** Polls wait behind a batch, so it should cross the link in about this time. */

@@ -1,12 +1,12 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { ServerName, StreamAddress } from '../../domain/base/ids';
-import type { ServerMs } from '../../domain/base/time';
-import type { Hindrance } from '../../domain/runs/verification';
-import { err, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { replicatedStreamReply, type ReplicatedStream } from '../../wire/ops/verification';
-import { isRefusal, requestStreamInfo } from '../account/api-request';
-import type { PipelineDeps } from '../deps';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { ServerName, StreamAddress } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { Hindrance } from '#domain/runs/verification.ts';
+import { err, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { replicatedStreamReply, type ReplicatedStream } from '#wire/ops/verification.ts';
+import { isRefusal, requestStreamInfo } from '#commands/account/api-request.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 
 export type Tried<Value> = Promise<Result<Value, Hindrance>>;
 

@@ -1,4 +1,4 @@
-import type { DigestedMessage } from './reader';
+import type { DigestedMessage } from './reader.ts';
 
 /** A queue of one replica's messages. It holds plain numbers: an object for each would keep the garbage collector busy. */
 export class ReplicaDigests {

@@ -1,16 +1,16 @@
-import { serverName, streamPlace, type ServerName, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { completeServers, type Comparison } from '../../domain/cluster/verification/comparison';
-import type { PeerFacts } from '../../domain/replies/raft';
-import type { Hindrance } from '../../domain/runs/verification';
-import { err, ok } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import type { ReplicatedStream } from '../../wire/ops/verification';
-import type { PipelineDeps } from '../deps';
-import { compareReplicas, type ComparedReplicas } from './compare-replicas';
-import { consumerReader } from './consumer-reader';
-import { leaderReader, makeLeader, type StepDown } from './leader-reader';
-import { askLeader, type ReadContext, type Tried } from './reader';
+import { serverName, streamPlace, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { completeServers, type Comparison } from '#domain/cluster/verification/comparison.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import type { Hindrance } from '#domain/runs/verification.ts';
+import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { ReplicatedStream } from '#wire/ops/verification.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { compareReplicas, type ComparedReplicas } from './compare-replicas.ts';
+import { consumerReader } from './consumer-reader.ts';
+import { leaderReader, makeLeader, type StepDown } from './leader-reader.ts';
+import { askLeader, type ReadContext, type Tried } from './reader.ts';
 
 export interface VerifyOrder {
   readonly stream: StreamKey;

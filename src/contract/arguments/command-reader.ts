@@ -7,12 +7,12 @@ import {
   type LeaderPlacement,
   type PeerTarget,
   type PlanBasis,
-} from '../../domain/actions/commands/command';
-import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
-import { clusterName, peerId } from '../../domain/base/ids';
-import type { Removal } from '../../domain/base/removal';
-import { mayConfirmEmergency, mayRemove, mayRun } from '../command-rights';
-import { limitsOf, maxConfigLength } from '../limits';
+} from '#domain/actions/commands/command.ts';
+import type { StreamTotals } from '#domain/actions/commands/stream-totals.ts';
+import { clusterName, peerId } from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import { mayConfirmEmergency, mayRemove, mayRun } from '#contract/command-rights.ts';
+import { limitsOf, maxConfigLength } from '#contract/limits.ts';
 import {
   account,
   byKind,
@@ -27,8 +27,8 @@ import {
   stream,
   text,
   whole,
-} from './fields';
-import { limited } from './reading';
+} from './fields.ts';
+import { limited } from './reading.ts';
 
 const config = limited(v.string(), (rights, { length }) => length <= limitsOf(rights).configLength, 'malformed');
 const present = v.exactOptional(config);

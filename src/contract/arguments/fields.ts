@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { ChosenFile } from '../../domain/backups/backup';
-import type { FileSource } from '../../domain/base/files';
+import type { ChosenFile } from '#domain/backups/backup.ts';
+import type { FileSource } from '#domain/base/files.ts';
 import {
   accountId,
   consumerPlace,
@@ -9,13 +9,13 @@ import {
   streamPlace,
   type ConsumerKey,
   type StreamKey,
-} from '../../domain/base/ids';
-import { localMs, serverMs } from '../../domain/base/time';
-import { isToken } from '../../domain/base/token';
-import type { Rights } from '../../domain/session/access/roles';
-import { isRecord } from '../../lib/is-record';
-import { maxKeyLength, maxTextLength } from '../limits';
-import { limited, type Reader } from './reading';
+} from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import { isToken } from '#domain/base/token.ts';
+import type { Rights } from '#domain/session/access/roles.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { maxKeyLength, maxTextLength } from '#contract/limits.ts';
+import { limited, type Reader } from './reading.ts';
 
 /** A reader for every field, the optional ones included, so that a new field cannot be dropped unnoticed. */
 export type FieldReaders<T> = { readonly [Field in keyof T]-?: Reader<T[Field]> };

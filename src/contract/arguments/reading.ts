@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Rights } from '../../domain/session/access/roles';
-import { err, ok, type Result } from '../../lib/result';
+import type { Rights } from '#domain/session/access/roles.ts';
+import { err, ok, type Result } from '#lib/result.ts';
 
 /** Turns what a page sent into a `T`. */
 export type Reader<T> = v.GenericSchema<unknown, T>;

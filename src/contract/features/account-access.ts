@@ -1,15 +1,11 @@
 import * as v from 'valibot';
-import type {
-  AccessReport,
-  AccountConnectionInfo,
-  AccountReachability,
-} from '../../domain/session/access/account-route';
-import type { Credentials, SharedSecret } from '../../domain/session/access/credentials';
-import type { AccountId } from '../../domain/base/ids';
-import type { AccountSignIn } from '../../domain/session/access/identity';
-import { ofAccount, ofCluster } from '../access';
-import { account, byKind, list, shape, text } from '../arguments/fields';
-import { operation, typed } from '../declare';
+import type { AccessReport, AccountConnectionInfo, AccountReachability } from '#domain/session/access/account-route.ts';
+import type { Credentials, SharedSecret } from '#domain/session/access/credentials.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { AccountSignIn } from '#domain/session/access/identity.ts';
+import { ofAccount, ofCluster } from '#contract/access.ts';
+import { account, byKind, list, shape, text } from '#contract/arguments/fields.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 export interface AccountAccessReport extends AccessReport {
   /** The accounts that the service connects to without credentials, whether or not that has succeeded. */

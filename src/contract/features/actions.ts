@@ -1,7 +1,7 @@
-import type { Outcome, Plan } from '../../domain/actions/commands/command';
-import { command, confirmedPlan } from '../arguments/command-reader';
-import { actionAccess } from '../command-rights';
-import { operation, typed } from '../declare';
+import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { command, confirmedPlan } from '#contract/arguments/command-reader.ts';
+import { actionAccess } from '#contract/command-rights.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 export const actionsContract = {
   planCommand: operation({ access: actionAccess, args: command, value: typed<Plan>(), audit: 'readsOnly' }),

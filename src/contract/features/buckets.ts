@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import type { KeyEntry, ObjectList } from '../../domain/buckets/buckets';
-import type { KeyWriteArgs } from '../../domain/account/client-queries';
-import { nameOfEntry } from '../../domain/buckets/object-entry';
-import type { OrphanedChunks } from '../../domain/buckets/orphaned-chunks';
-import type { Count } from '../../domain/base/count';
-import { ofAccount } from '../access';
-import { byKind, count, shape, stream, text } from '../arguments/fields';
-import { limited } from '../arguments/reading';
-import { mayRemove } from '../command-rights';
-import { operation, typed } from '../declare';
+import type { KeyEntry, ObjectList } from '#domain/buckets/buckets.ts';
+import type { KeyWriteArgs } from '#domain/account/client-queries.ts';
+import { nameOfEntry } from '#domain/buckets/object-entry.ts';
+import type { OrphanedChunks } from '#domain/buckets/orphaned-chunks.ts';
+import type { Count } from '#domain/base/count.ts';
+import { ofAccount } from '#contract/access.ts';
+import { byKind, count, shape, stream, text } from '#contract/arguments/fields.ts';
+import { limited } from '#contract/arguments/reading.ts';
+import { mayRemove } from '#contract/command-rights.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const reading = ofAccount('operator', 'messages');
 const writing = ofAccount('operator', 'publish');

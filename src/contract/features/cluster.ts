@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { AccountId } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { ProblemCount } from '../../domain/cluster/diagnosis/incident';
-import type { ApiEcho } from '../../domain/cluster/model/api-echo';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import type { ApiEcho } from '#domain/cluster/model/api-echo.ts';
 import type {
   AccountModel,
   ConsumerModel,
@@ -10,13 +10,13 @@ import type {
   RoundModel,
   ServerModel,
   StreamModel,
-} from '../../domain/cluster/model/cluster-model';
-import type { Summary } from '../../domain/cluster/model/summary';
-import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
-import type { ConnectionState, PollPeriods } from '../../domain/replies/observation';
-import { ofAccount, ofCluster } from '../access';
-import { operation, topic, typed } from '../declare';
+} from '#domain/cluster/model/cluster-model.ts';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import type { RaftLog } from '#domain/cluster/raft-log/raft-log.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import type { ConnectionState, PollPeriods } from '#domain/replies/observation.ts';
+import { ofAccount, ofCluster } from '#contract/access.ts';
+import { operation, topic, typed } from '#contract/declare.ts';
 
 /** What every screen needs. It is small, and sent in full when any part changes. */
 export interface ClusterRow {

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { AccountStreams, StreamConsumers } from '../../domain/account/account';
-import type { ConsumerInfoResult } from '../../domain/account/consumer';
-import type { StreamConfigResult } from '../../domain/account/queries';
-import type { Limits } from '../../domain/config/stream/context';
-import { ofAccount } from '../access';
-import { account, consumer, domain, stream } from '../arguments/fields';
-import { operation, typed } from '../declare';
+import type { AccountStreams, StreamConsumers } from '#domain/account/account.ts';
+import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
+import type { StreamConfigResult } from '#domain/account/queries.ts';
+import type { Limits } from '#domain/config/stream/context.ts';
+import { ofAccount } from '#contract/access.ts';
+import { account, consumer, domain, stream } from '#contract/arguments/fields.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const wizards = ofAccount('operator', 'stream-create', 'stream-edit');
 

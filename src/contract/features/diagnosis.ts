@@ -9,13 +9,13 @@ import {
   type RecognitionRequest,
   type TriageDecision,
   type WithdrawIntentRequest,
-} from '../../domain/cluster/diagnosis/incident';
-import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
-import type { Readiness } from '../../domain/cluster/diagnosis/report/readiness';
-import type { Loss } from '../../domain/cluster/losses/loss';
-import { ofAccount, ofCluster } from '../access';
-import { byKind, list, localTime, server, shape, text, whole } from '../arguments/fields';
-import { operation, topic, typed } from '../declare';
+} from '#domain/cluster/diagnosis/incident.ts';
+import type { FindingIntent } from '#domain/cluster/diagnosis/intent.ts';
+import type { Readiness } from '#domain/cluster/diagnosis/report/readiness.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import { ofAccount, ofCluster } from '#contract/access.ts';
+import { byKind, list, localTime, server, shape, text, whole } from '#contract/arguments/fields.ts';
+import { operation, topic, typed } from '#contract/declare.ts';
 
 const setAside = { reason: text, until: localTime };
 const decisions = { acknowledged: 'incidentAcknowledge', muted: 'incidentMute', accepted: 'incidentAccept' } as const;

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
-import type { ExpectedAsset, ExpectedStatus } from '../../domain/actions/expected/rows';
-import { consumerKey, consumerName } from '../../domain/base/ids';
-import { ofCluster } from '../access';
-import { byKind, named, stream } from '../arguments/fields';
-import { failed } from '../audit-rule';
-import { operation, topic, typed } from '../declare';
+import type { EditRefusal, ListEdit } from '#domain/actions/expected/edit.ts';
+import type { ExpectedAsset, ExpectedStatus } from '#domain/actions/expected/rows.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import { ofCluster } from '#contract/access.ts';
+import { byKind, named, stream } from '#contract/arguments/fields.ts';
+import { failed } from '#contract/audit-rule.ts';
+import { operation, topic, typed } from '#contract/declare.ts';
 
 const asset = { stream, consumer: v.nullable(named(consumerName)) };
 const edits = { save: 'expectedSave', keep: 'expectedKeep', drop: 'expectedDrop' } as const;

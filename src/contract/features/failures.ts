@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { failureStates } from '../../domain/cluster/model/failure-state';
-import type { KeepLimits, KeepOutcome } from '../../domain/failures/keep-stream';
+import { failureStates } from '#domain/cluster/model/failure-state.ts';
+import type { KeepLimits, KeepOutcome } from '#domain/failures/keep-stream.ts';
 import {
   failureGroupings,
   maxListedFailures,
@@ -11,7 +11,7 @@ import {
   type FailurePreviews,
   type FailureQuery,
   type FailureReason,
-} from '../../domain/failures/listing';
+} from '#domain/failures/listing.ts';
 import type {
   ReplayTarget,
   ResendChoices,
@@ -19,12 +19,12 @@ import type {
   ResendRequest,
   ResendSource,
   ResendTrouble,
-} from '../../domain/failures/resend';
-import type { TrackedRef } from '../../domain/failures/tracked-message';
-import { maxMatches, maxSearchTextLength } from '../../domain/messages/reading/message-search';
-import type { Need } from '../../domain/session/access/grants';
-import type { Result } from '../../lib/result';
-import { allows, ofAccount } from '../access';
+} from '#domain/failures/resend.ts';
+import type { TrackedRef } from '#domain/failures/tracked-message.ts';
+import { maxMatches, maxSearchTextLength } from '#domain/messages/reading/message-search.ts';
+import type { Need } from '#domain/session/access/grants.ts';
+import type { Result } from '#lib/result.ts';
+import { allows, ofAccount } from '#contract/access.ts';
 import {
   account,
   byKind,
@@ -37,11 +37,11 @@ import {
   text,
   whole,
   upTo,
-} from '../arguments/fields';
-import { limited } from '../arguments/reading';
-import { failed } from '../audit-rule';
-import { mayRemove, mayRun, runs } from '../command-rights';
-import { operation, typed } from '../declare';
+} from '#contract/arguments/fields.ts';
+import { limited } from '#contract/arguments/reading.ts';
+import { failed } from '#contract/audit-rule.ts';
+import { mayRemove, mayRun, runs } from '#contract/command-rights.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const reading = ofAccount('operator', 'messages');
 const sending = ofAccount('operator', 'publish');

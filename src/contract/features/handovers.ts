@@ -9,13 +9,13 @@ import {
   type HandoverChoices,
   type HandoverTrouble,
   type StreamInCluster,
-} from '../../domain/handovers/handover';
-import type { HandoverPlan, StartRefusal } from '../../domain/handovers/plan';
-import type { Result } from '../../lib/result';
-import { ofCluster } from '../access';
-import { byKind, list, shape, stream, text, upTo } from '../arguments/fields';
-import { failed } from '../audit-rule';
-import { operation, topic, typed } from '../declare';
+} from '#domain/handovers/handover.ts';
+import type { HandoverPlan, StartRefusal } from '#domain/handovers/plan.ts';
+import type { Result } from '#lib/result.ts';
+import { ofCluster } from '#contract/access.ts';
+import { byKind, list, shape, stream, text, upTo } from '#contract/arguments/fields.ts';
+import { failed } from '#contract/audit-rule.ts';
+import { operation, topic, typed } from '#contract/declare.ts';
 
 /** A handover creates and deletes streams, and may reach into other accounts and clusters. */
 export const handingOver = ofCluster('operator');

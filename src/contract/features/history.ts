@@ -1,18 +1,18 @@
-import type { ActivityRow } from '../../domain/actions/audit/activity';
-import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { MessageBalance } from '../../domain/cluster/balance/balance';
-import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import type { FindingRecord } from '../../domain/cluster/diagnosis/finding-record';
-import type { IncidentRecord } from '../../domain/cluster/incidents/incident';
-import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
-import type { ServerLag } from '../../domain/cluster/lag/server-lag';
-import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import type { ConsumersBehind } from '../../domain/cluster/trends/consumers-behind';
-import type { RowTrend, Trend } from '../../domain/cluster/trends/trend';
-import { ofAccount, ofCluster } from '../access';
-import { topic } from '../declare';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { AdvisoryCoverage } from '#domain/actions/audit/advisory-coverage.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { FindingRecord } from '#domain/cluster/diagnosis/finding-record.ts';
+import type { IncidentRecord } from '#domain/cluster/incidents/incident.ts';
+import type { LagBoard, LagSeries } from '#domain/cluster/lag/lag-model.ts';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import type { ConsumersBehind } from '#domain/cluster/trends/consumers-behind.ts';
+import type { RowTrend, Trend } from '#domain/cluster/trends/trend.ts';
+import { ofAccount, ofCluster } from '#contract/access.ts';
+import { topic } from '#contract/declare.ts';
 
 export const historyContract = {
   /** The latest events. Like the two kinds of records, it is narrowed by the filter's `history`. */

@@ -1,18 +1,30 @@
 import * as v from 'valibot';
-import type { BackupArgs, RestoreArgs } from '../../domain/backups/backup';
-import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/client-queries';
-import { nameOfEntry } from '../../domain/buckets/object-entry';
-import { maxWatchDuration } from '../../domain/live-subjects/watch';
-import { maxPublishCount, type PublishManyArgs } from '../../domain/publishing/publish';
-import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
-import { confirmedPlan } from '../arguments/command-reader';
-import { account, byKind, count, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
-import { limited } from '../arguments/reading';
-import { failed, outcomeOfFailure, stopped, unconfirmed, type OperationEnding } from '../audit-rule';
-import { mayRemove } from '../command-rights';
-import { operation, typed } from '../declare';
-import { jobAccess, mayStart } from '../job-rights';
-import { publishedHeaders } from './publishing';
+import type { BackupArgs, RestoreArgs } from '#domain/backups/backup.ts';
+import type { JobId, JobReport, JobRequest, JobUpdate } from '#domain/account/client-queries.ts';
+import { nameOfEntry } from '#domain/buckets/object-entry.ts';
+import { maxWatchDuration } from '#domain/live-subjects/watch.ts';
+import { maxPublishCount, type PublishManyArgs } from '#domain/publishing/publish.ts';
+import type { AuditedOperation, OperationTally } from '#domain/actions/audit/operation.ts';
+import { confirmedPlan } from '#contract/arguments/command-reader.ts';
+import {
+  account,
+  byKind,
+  count,
+  file,
+  files,
+  finite,
+  shape,
+  stream,
+  text,
+  upTo,
+  whole,
+} from '#contract/arguments/fields.ts';
+import { limited } from '#contract/arguments/reading.ts';
+import { failed, outcomeOfFailure, stopped, unconfirmed, type OperationEnding } from '#contract/audit-rule.ts';
+import { mayRemove } from '#contract/command-rights.ts';
+import { operation, typed } from '#contract/declare.ts';
+import { jobAccess, mayStart } from '#contract/job-rights.ts';
+import { publishedHeaders } from './publishing.ts';
 
 type JobArgs<Kind extends JobRequest['kind']> = Extract<JobRequest, { readonly kind: Kind }>['args'];
 

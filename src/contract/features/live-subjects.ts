@@ -4,13 +4,13 @@ import {
   serviceErrorOf,
   type RequestEnding,
   type SubjectRequestArgs,
-} from '../../domain/live-subjects/request';
-import type { TraceArgs, TraceOutcome } from '../../domain/live-subjects/trace';
-import { ofAccount } from '../access';
-import { account, shape, text, upTo } from '../arguments/fields';
-import { failed, unconfirmed } from '../audit-rule';
-import { operation, typed } from '../declare';
-import { publishedHeaders } from './publishing';
+} from '#domain/live-subjects/request.ts';
+import type { TraceArgs, TraceOutcome } from '#domain/live-subjects/trace.ts';
+import { ofAccount } from '#contract/access.ts';
+import { account, shape, text, upTo } from '#contract/arguments/fields.ts';
+import { failed, unconfirmed } from '#contract/audit-rule.ts';
+import { operation, typed } from '#contract/declare.ts';
+import { publishedHeaders } from './publishing.ts';
 
 const sending = ofAccount('operator', 'request');
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { WireValue } from '../../domain/messages/bodies/find-protobuf-field';
+import type { WireValue } from '#domain/messages/bodies/find-protobuf-field.ts';
 import {
   maxMatches,
   maxSearchTextLength,
@@ -9,20 +9,31 @@ import {
   type SearchStep,
   type SearchStepArgs,
   type Sought,
-} from '../../domain/messages/reading/message-search';
+} from '#domain/messages/reading/message-search.ts';
 import type {
   DeletedMap,
   MessageAt,
   MessagePage,
   PageRequest,
   StreamMessage,
-} from '../../domain/messages/reading/messages';
-import type { SubjectsRequest, SubjectsResult } from '../../domain/messages/reading/subjects';
-import { compare, subtract, type Count } from '../../domain/base/count';
-import { ofAccount } from '../access';
-import { byKind, count, finite, list, serverTime, shape, stream, text, upTo, whole } from '../arguments/fields';
-import { stopped } from '../audit-rule';
-import { operation, typed } from '../declare';
+} from '#domain/messages/reading/messages.ts';
+import type { SubjectsRequest, SubjectsResult } from '#domain/messages/reading/subjects.ts';
+import { compare, subtract, type Count } from '#domain/base/count.ts';
+import { ofAccount } from '#contract/access.ts';
+import {
+  byKind,
+  count,
+  finite,
+  list,
+  serverTime,
+  shape,
+  stream,
+  text,
+  upTo,
+  whole,
+} from '#contract/arguments/fields.ts';
+import { stopped } from '#contract/audit-rule.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const reading = ofAccount('operator', 'messages');
 /** Far more than any screen asks for at once. */

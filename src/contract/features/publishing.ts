@@ -8,17 +8,17 @@ import {
   type FetchArgs,
   type FetchEnd,
   type FetchResult,
-} from '../../domain/account/consume';
-import type { Publication, PublishAck, PublishArgs } from '../../domain/publishing/publish';
-import { isRollup, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
-import type { OperationTally } from '../../domain/actions/audit/operation';
-import { compare, type Count } from '../../domain/base/count';
-import { ofAccount } from '../access';
-import { byKind, consumer, count, finite, shape, stream, text, upTo } from '../arguments/fields';
-import { limited } from '../arguments/reading';
-import { failed, unconfirmed } from '../audit-rule';
-import { mayRun } from '../command-rights';
-import { operation, typed } from '../declare';
+} from '#domain/account/consume.ts';
+import type { Publication, PublishAck, PublishArgs } from '#domain/publishing/publish.ts';
+import { isRollup, type RollupArgs, type RollupPlan } from '#domain/publishing/rollup.ts';
+import type { OperationTally } from '#domain/actions/audit/operation.ts';
+import { compare, type Count } from '#domain/base/count.ts';
+import { ofAccount } from '#contract/access.ts';
+import { byKind, consumer, count, finite, shape, stream, text, upTo } from '#contract/arguments/fields.ts';
+import { limited } from '#contract/arguments/reading.ts';
+import { failed, unconfirmed } from '#contract/audit-rule.ts';
+import { mayRun } from '#contract/command-rights.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const writing = ofAccount('operator', 'publish');
 const headers = v.array(v.tuple([v.string(), v.string()]));

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { BackupFacts, BackupFault, BackupFolder } from '../../domain/backups/backup';
-import type { RestoreLeftovers } from '../../domain/backups/restore-leftovers';
-import type { Command } from '../../domain/actions/commands/command';
-import { ofAccount } from '../access';
-import { command } from '../arguments/command-reader';
-import { files } from '../arguments/fields';
-import { operation, typed } from '../declare';
+import type { BackupFacts, BackupFault, BackupFolder } from '#domain/backups/backup.ts';
+import type { RestoreLeftovers } from '#domain/backups/restore-leftovers.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { ofAccount } from '#contract/access.ts';
+import { command } from '#contract/arguments/command-reader.ts';
+import { files } from '#contract/arguments/fields.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const restoring = ofAccount('operator', 'stream-create');
 const restore = v.pipe(

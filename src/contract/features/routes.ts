@@ -1,9 +1,9 @@
-import { nameOfEntry } from '../../domain/buckets/object-entry';
-import type { DownloadSource } from '../../domain/account/querying-page';
-import type { OperationKind } from '../../domain/actions/audit/operation';
-import { ofAccount, ofCluster, type AccessRule } from '../access';
-import type { AuditRule } from '../audit-rule';
-import { transferAccess } from '../job-rights';
+import { nameOfEntry } from '#domain/buckets/object-entry.ts';
+import type { DownloadSource } from '#domain/account/querying-page.ts';
+import type { OperationKind } from '#domain/actions/audit/operation.ts';
+import { ofAccount, ofCluster, type AccessRule } from '#contract/access.ts';
+import type { AuditRule } from '#contract/audit-rule.ts';
+import { transferAccess } from '#contract/job-rights.ts';
 
 export interface AuditedWallChange {
   readonly kind: Extract<OperationKind, `wall${string}`>;

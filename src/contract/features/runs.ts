@@ -1,24 +1,35 @@
 import * as v from 'valibot';
-import { maxBulkStreams, type BulkAction } from '../../domain/actions/bulk/bulk';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import type { StopDecision } from '../../domain/actions/maintenance/stop-decision';
-import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
-import type { SequenceStep } from '../../domain/actions/steps/run-steps';
-import type { Run, RunStep, RunTask } from '../../domain/runs/run';
-import type { StreamVerification } from '../../domain/runs/verification';
-import type { Need } from '../../domain/session/access/grants';
-import type { Result } from '../../lib/result';
-import { allows, ofAccount, ofCluster } from '../access';
-import { command, confirmedRemoval, planBasis } from '../arguments/command-reader';
-import { byKind, domain, list, localTime, server, shape, stream, text, upTo, whole } from '../arguments/fields';
-import { limited } from '../arguments/reading';
-import { failed } from '../audit-rule';
-import { actionAccess, mayRun, runs } from '../command-rights';
-import { operation, topic, typed } from '../declare';
-import { mayStart, transferAccess } from '../job-rights';
-import { maxConfigLength } from '../limits';
-import { maySendAgain } from './failures';
-import { handingOver } from './handovers';
+import { maxBulkStreams, type BulkAction } from '#domain/actions/bulk/bulk.ts';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import type { StopDecision } from '#domain/actions/maintenance/stop-decision.ts';
+import type { StopGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
+import type { Run, RunStep, RunTask } from '#domain/runs/run.ts';
+import type { StreamVerification } from '#domain/runs/verification.ts';
+import type { Need } from '#domain/session/access/grants.ts';
+import type { Result } from '#lib/result.ts';
+import { allows, ofAccount, ofCluster } from '#contract/access.ts';
+import { command, confirmedRemoval, planBasis } from '#contract/arguments/command-reader.ts';
+import {
+  byKind,
+  domain,
+  list,
+  localTime,
+  server,
+  shape,
+  stream,
+  text,
+  upTo,
+  whole,
+} from '#contract/arguments/fields.ts';
+import { limited } from '#contract/arguments/reading.ts';
+import { failed } from '#contract/audit-rule.ts';
+import { actionAccess, mayRun, runs } from '#contract/command-rights.ts';
+import { operation, topic, typed } from '#contract/declare.ts';
+import { mayStart, transferAccess } from '#contract/job-rights.ts';
+import { maxConfigLength } from '#contract/limits.ts';
+import { maySendAgain } from './failures.ts';
+import { handingOver } from './handovers.ts';
 
 const ofOperators = ofCluster('operator');
 /** It creates consumers, and shows no message. */

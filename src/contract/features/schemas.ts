@@ -6,11 +6,11 @@ import {
   type TypeRule,
   maxTypeRules,
   type SchemasSaved,
-} from '../../domain/messages/protobuf/schemas';
-import { ofAccount } from '../access';
-import { account, list, shape, upTo } from '../arguments/fields';
-import { failed } from '../audit-rule';
-import { operation, typed } from '../declare';
+} from '#domain/messages/protobuf/schemas.ts';
+import { ofAccount } from '#contract/access.ts';
+import { account, list, shape, upTo } from '#contract/arguments/fields.ts';
+import { failed } from '#contract/audit-rule.ts';
+import { operation, typed } from '#contract/declare.ts';
 
 const ruleText = v.pipe(v.string(), v.maxLength(maxRuleLength));
 

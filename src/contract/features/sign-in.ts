@@ -1,10 +1,10 @@
-import type { Credentials } from '../../domain/session/access/credentials';
-import type { Identity } from '../../domain/session/access/identity';
-import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
-import type { AuditTarget } from '../../domain/session/installation/audit-target';
-import type { PollLimits } from '../../domain/session/installation/poll-limits';
-import type { Thresholds } from '../../domain/session/installation/thresholds';
-import { ownSession } from '../declare';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import type { JetStreamAddress } from '#domain/session/access/jetstream-address.ts';
+import type { AuditTarget } from '#domain/session/installation/audit-target.ts';
+import type { PollLimits } from '#domain/session/installation/poll-limits.ts';
+import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import { ownSession } from '#contract/declare.ts';
 
 /** The installation's settings, which apply to every session. */
 export interface InstallationSettings {

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
-import type { FoundSystem, StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
-import type { Result } from '../../lib/result';
-import { ofCluster } from '../access';
-import { account, byKind, domain, list, shape, text, upTo } from '../arguments/fields';
-import { failed } from '../audit-rule';
-import { operation, ownSession, topic, typed } from '../declare';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '#domain/streaming/move/move.ts';
+import type { FoundSystem, StreamingSignIn, StreamingSystem } from '#domain/streaming/system/system.ts';
+import type { Result } from '#lib/result.ts';
+import { ofCluster } from '#contract/access.ts';
+import { account, byKind, domain, list, shape, text, upTo } from '#contract/arguments/fields.ts';
+import { failed } from '#contract/audit-rule.ts';
+import { operation, ownSession, topic, typed } from '#contract/declare.ts';
 
 const moveChoices = shape<MoveChoices>({
   system: text,

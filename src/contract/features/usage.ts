@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import type { AccountId } from '../../domain/base/ids';
-import type { AccountList } from '../../domain/cluster/model/account-usage';
-import { conclaveClientName, type ClientList, type ClientQuery } from '../../domain/cluster/model/client-list';
-import type { PollFailure } from '../../domain/cluster/model/server-poll';
-import type { AccountMappings } from '../../domain/replies/accounts';
-import { mapValue, type Result } from '../../lib/result';
-import { ofAccount, ofCluster } from '../access';
-import { account, server, shape, text } from '../arguments/fields';
-import { operation, typed } from '../declare';
-import { tenantLimits } from '../limits';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import { conclaveClientName, type ClientList, type ClientQuery } from '#domain/cluster/model/client-list.ts';
+import type { PollFailure } from '#domain/cluster/model/server-poll.ts';
+import type { AccountMappings } from '#domain/replies/accounts.ts';
+import { mapValue, type Result } from '#lib/result.ts';
+import { ofAccount, ofCluster } from '#contract/access.ts';
+import { account, server, shape, text } from '#contract/arguments/fields.ts';
+import { operation, typed } from '#contract/declare.ts';
+import { tenantLimits } from '#contract/limits.ts';
 
 /** Connections, and the usage and limits of accounts. The servers are polled on each call. */
 export const usageContract = {

@@ -1,6 +1,6 @@
-import type { ConsumerName } from '../base/ids';
-import type { ConsumerConfig } from '../config/consumer/fields';
-import type { ExistingStream } from '../config/stream/context';
+import type { ConsumerName } from '#domain/base/ids.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ExistingStream } from '#domain/config/stream/context.ts';
 
 /** The streams of an account with their configurations. */
 export interface AccountStreams {

@@ -1,11 +1,11 @@
-import type { Count } from '../base/count';
-import type { FileSource } from '../base/files';
-import type { StreamKey } from '../base/ids';
-import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backups/backup';
-import type { KeysReport, TransferReport } from '../buckets/buckets';
-import type { SubjectWatchArgs, SubjectWatchReport } from '../live-subjects/watch';
-import type { PublishManyArgs, PublishManyReport } from '../publishing/publish';
-import type { AccountQueryFailure } from './queries';
+import type { Count } from '#domain/base/count.ts';
+import type { FileSource } from '#domain/base/files.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '#domain/backups/backup.ts';
+import type { KeysReport, TransferReport } from '#domain/buckets/buckets.ts';
+import type { SubjectWatchArgs, SubjectWatchReport } from '#domain/live-subjects/watch.ts';
+import type { PublishManyArgs, PublishManyReport } from '#domain/publishing/publish.ts';
+import type { AccountQueryFailure } from './queries.ts';
 
 export interface BucketArgs {
   /** The bucket's stream. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { count } from '../base/count';
-import { ackBody, fetchLimits, parseAckSubject } from './consume';
+import { fc, test } from '#testing/property.ts';
+import { count } from '#domain/base/count.ts';
+import { ackBody, fetchLimits, parseAckSubject } from './consume.ts';
 
 describe('an ack subject', () => {
   const facts = { times: 2, sequence: 7, delivery: 9, at: 1_795_275_542_755, pending: 498 };

@@ -1,9 +1,9 @@
-import { count as exact, type Count } from '../base/count';
-import { consumerPlace, streamPlace, type ConsumerKey } from '../base/ids';
-import { serverMs, type DurationMs, type ServerMs } from '../base/time';
-import type { ConsumerConfig } from '../config/consumer/fields';
-import { second } from '../config/schema/duration';
-import type { HeaderLines } from '../publishing/publish';
+import { count as exact, type Count } from '#domain/base/count.ts';
+import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
+import { serverMs, type DurationMs, type ServerMs } from '#domain/base/time.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { second } from '#domain/config/schema/duration.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
 
 export interface FetchArgs {
   readonly consumer: ConsumerKey;

@@ -1,6 +1,6 @@
-import type { ConsumerConfig } from '../config/consumer/fields';
-import type { ConsumerFacts } from '../config/consumer/info';
-import type { ParsedConfig } from '../config/schema/read';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
+import type { ParsedConfig } from '#domain/config/schema/read.ts';
 
 /** The state and the parsed configuration from one response. */
 export interface ConsumerInfoResult extends ParsedConfig<ConsumerConfig> {

@@ -1,4 +1,4 @@
-import type { AccountId } from '../base/ids';
+import type { AccountId } from '#domain/base/ids.ts';
 
 /** The service has no memory left for the contents of streams: for this account, or for any. */
 export interface OverBudget {

@@ -1,10 +1,10 @@
-import type { AuditRefusal } from '../actions/audit/entry';
-import type { UnknownField } from '../config/schema/read';
-import type { StreamConfig } from '../config/stream/fields';
-import type { StoredData } from '../config/stream/stored-data';
-import type { OverBudget } from './content-budget';
-import type { LiveSubjectRefusal } from '../live-subjects/request';
-import type { SubjectRefusal } from '../publishing/publish-subject';
+import type { AuditRefusal } from '#domain/actions/audit/entry.ts';
+import type { UnknownField } from '#domain/config/schema/read.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StoredData } from '#domain/config/stream/stored-data.ts';
+import type { OverBudget } from './content-budget.ts';
+import type { LiveSubjectRefusal } from '#domain/live-subjects/request.ts';
+import type { SubjectRefusal } from '#domain/publishing/publish-subject.ts';
 
 /** A stream's current configuration, as reported by its leader. */
 export interface StreamConfigResult {

@@ -1,6 +1,6 @@
-import type { ActingTenant } from '../actions/commands/command';
-import type { FileSink } from '../base/files';
-import type { StreamKey } from '../base/ids';
+import type { ActingTenant } from '#domain/actions/commands/command.ts';
+import type { FileSink } from '#domain/base/files.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
 
 /** The page that sends a query. The jobs that it starts belong to it. */
 export interface QueryingPage {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { archiveEntry, archiveOf, joined, recordedBackup, recordedVersions, s2Of, tarOf } from '../../testing/backups';
-import { ArchiveCheck } from './archive-check';
+import { archiveEntry, archiveOf, joined, recordedBackup, recordedVersions, s2Of, tarOf } from '#testing/backups.ts';
+import { ArchiveCheck } from './archive-check.ts';
 
 function check(packed: Uint8Array, size = packed.length) {
   const archive = new ArchiveCheck();

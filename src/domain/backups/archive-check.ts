@@ -1,14 +1,14 @@
-import { err, ok, type Result } from '../../lib/result';
-import type { JsonObject } from '../config/schema/write';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
 import {
   initialArchiveProgress,
   readArchive,
   type ArchiveContents,
   type ArchiveFault,
   type ArchiveProgress,
-} from './archive-reader';
-import { ByteFeeder } from './byte-feeder';
-import { S2Reader } from './s2-reader';
+} from './archive-reader.ts';
+import { ByteFeeder } from './byte-feeder.ts';
+import { S2Reader } from './s2-reader.ts';
 
 /**
  * Verifies a backup's compressed data (`stream.tar.s2`) as it arrives: every checksum and every entry. Servers before

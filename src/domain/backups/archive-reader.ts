@@ -1,8 +1,8 @@
-import { isRecord } from '../../lib/is-record';
-import { count, type Count } from '../base/count';
-import type { JsonObject } from '../config/schema/write';
-import type { ByteParser } from './byte-feeder';
-import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar';
+import { isRecord } from '#lib/is-record.ts';
+import { count, type Count } from '#domain/base/count.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import type { ByteParser } from './byte-feeder.ts';
+import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar.ts';
 
 /** The backup format: messages from 2.15 on, a tar of the store's files before. */
 export type ArchiveFormat = 'messages' | 'files';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { backupName } from './backup';
+import { backupName } from './backup.ts';
 
 it('a backup is named after its stream and time', () => {
   const at = new Date('2026-11-21T18:30:05.123Z');

@@ -1,11 +1,11 @@
-import type { ConfirmedPlan, Outcome } from '../actions/commands/command';
-import type { StreamTotals } from '../actions/commands/stream-totals';
-import type { FileSource, FinishedFile, SinkFault } from '../base/files';
-import type { StreamKey } from '../base/ids';
-import type { ServerMs } from '../base/time';
-import type { UnknownField } from '../config/schema/read';
-import type { StreamConfig } from '../config/stream/fields';
-import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
+import type { ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
+import type { StreamTotals } from '#domain/actions/commands/stream-totals.ts';
+import type { FileSource, FinishedFile, SinkFault } from '#domain/base/files.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { UnknownField } from '#domain/config/schema/read.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader.ts';
 
 /**
  * The two files in a `nats` CLI backup folder. From 0.5 on the CLI names 2.15 data `stream.arc.s2` but accepts either

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ByteFeeder, type ByteParser } from './byte-feeder';
+import { ByteFeeder, type ByteParser } from './byte-feeder.ts';
 
 const bytes = (...values: readonly number[]) => new Uint8Array(values);
 

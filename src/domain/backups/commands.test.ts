@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { domainName, streamName } from '../base/ids';
-import { backupCommands, unpackCommand } from './commands';
+import { domainName, streamName } from '#domain/base/ids.ts';
+import { backupCommands, unpackCommand } from './commands.ts';
 
 describe('backup commands', () => {
   it('back up a stream to a directory named after it and restore from there', () => {

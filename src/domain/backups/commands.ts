@@ -1,5 +1,5 @@
-import type { DomainName, StreamAddress } from '../base/ids';
-import { domainOptions, natsCommand, shellArgument } from '../base/shell';
+import type { DomainName, StreamAddress } from '#domain/base/ids.ts';
+import { domainOptions, natsCommand, shellArgument } from '#domain/base/shell.ts';
 
 /** A command that extracts Conclave's backup archive into a folder and restores from it. */
 export function unpackCommand(file: string, domain: DomainName, inContext: (command: string) => string): string {

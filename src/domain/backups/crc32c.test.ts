@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { crc32c } from './crc32c';
+import { crc32c } from './crc32c.ts';
 
 it('matches the RFC 3720 checksum', () => {
   expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);

@@ -9,13 +9,13 @@ import {
   s2Chunk,
   s2Of,
   tarOf,
-} from '../../testing/backups';
-import { fc, test } from '../../testing/property';
-import { ArchiveCheck } from './archive-check';
-import { initialArchiveProgress, readArchive } from './archive-reader';
-import { ByteFeeder } from './byte-feeder';
-import { S2Reader } from './s2-reader';
-import { readTarHeader, tarBlock, tarHeader } from './tar';
+} from '#testing/backups.ts';
+import { fc, test } from '#testing/property.ts';
+import { ArchiveCheck } from './archive-check.ts';
+import { initialArchiveProgress, readArchive } from './archive-reader.ts';
+import { ByteFeeder } from './byte-feeder.ts';
+import { S2Reader } from './s2-reader.ts';
+import { readTarHeader, tarBlock, tarHeader } from './tar.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const message = (sequence: bigint, payload = 'body') => archiveEntry('a.b', sequence, payload);

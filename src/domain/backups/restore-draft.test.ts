@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName } from '../base/ids';
-import { streamConfig } from '../config/stream/fields';
-import { readStreamConfig } from '../config/stream/wire';
-import type { BackupFacts } from './backup';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import type { BackupFacts } from './backup.ts';
 import {
   checksWhileSending,
   isBackupOf,
@@ -12,7 +12,7 @@ import {
   restoreCommand,
   restoreDraftOf,
   type RestoreDraft,
-} from './restore-draft';
+} from './restore-draft.ts';
 
 const placement = { cluster: 'C1', tags: ['ssd'], preferred: '' };
 const facts: BackupFacts = {

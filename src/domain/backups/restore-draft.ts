@@ -1,10 +1,10 @@
-import type { Command } from '../actions/commands/command';
-import type { AccountId, DomainName } from '../base/ids';
-import { compareVersions, type Version } from '../base/version';
-import { jsonText } from '../config/schema/json-text';
-import type { StreamConfig } from '../config/stream/fields';
-import { readStreamConfig, streamRequest } from '../config/stream/wire';
-import type { BackupFacts } from './backup';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import { compareVersions, type Version } from '#domain/base/version.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { readStreamConfig, streamRequest } from '#domain/config/stream/wire.ts';
+import type { BackupFacts } from './backup.ts';
 
 /** The settings that can be changed when restoring a stream. */
 export interface RestoreDraft {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEnd, AuditEntry } from '../actions/audit/entry';
-import type { Command, Outcome } from '../actions/commands/command';
-import type { StreamContent } from '../actions/commands/preflight';
-import { accountId, domainName, streamKey, streamName } from '../base/ids';
-import { localMs, serverMs } from '../base/time';
-import { leftoversIn, unfinishedRestores } from './restore-leftovers';
+import type { AuditEnd, AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import type { StreamContent } from '#domain/actions/commands/preflight.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import { leftoversIn, unfinishedRestores } from './restore-leftovers.ts';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 

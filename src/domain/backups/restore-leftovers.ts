@@ -1,12 +1,12 @@
-import type { AuditEntry } from '../actions/audit/entry';
-import type { Command } from '../actions/commands/command';
-import { nameInConfig } from '../actions/commands/config-name';
-import type { StreamContent } from '../actions/commands/preflight';
-import { containsAll, isPartOf, type StreamTotals } from '../actions/commands/stream-totals';
-import { compare } from '../base/count';
-import { streamKey, streamName, type StreamKey } from '../base/ids';
-import type { DurationMs, ServerMs } from '../base/time';
-import type { ConfigComparison } from '../config/schema/compare-config';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { nameInConfig } from '#domain/actions/commands/config-name.ts';
+import type { StreamContent } from '#domain/actions/commands/preflight.ts';
+import { containsAll, isPartOf, type StreamTotals } from '#domain/actions/commands/stream-totals.ts';
+import { compare } from '#domain/base/count.ts';
+import { streamKey, streamName, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { ConfigComparison } from '#domain/config/schema/compare-config.ts';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { littleEndian, unpackBlock, unpackedLength } from './s2-block';
+import { fc, test } from '#testing/property.ts';
+import { littleEndian, unpackBlock, unpackedLength } from './s2-block.ts';
 
 const text = (value: string) => [...new TextEncoder().encode(value)];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checksum, joined, s2Chunk, s2Of } from '../../testing/backups';
-import { S2Reader } from './s2-reader';
+import { checksum, joined, s2Chunk, s2Of } from '#testing/backups.ts';
+import { S2Reader } from './s2-reader.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const hello = bytes('hello');

@@ -1,5 +1,5 @@
-import { crc32c } from './crc32c';
-import { littleEndian, unpackBlock, unpackedLength } from './s2-block';
+import { crc32c } from './crc32c.ts';
+import { littleEndian, unpackBlock, unpackedLength } from './s2-block.ts';
 
 /** Encoders never write larger blocks. */
 const maxBlockBytes = 4 * 1024 * 1024;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readTarHeader, tarBlock, tarHeader, tarPadding } from './tar';
+import { readTarHeader, tarBlock, tarHeader, tarPadding } from './tar.ts';
 
 const text = (block: Uint8Array, at: number, length: number) =>
   new TextDecoder().decode(block.subarray(at, at + length)).replaceAll('\0', '');

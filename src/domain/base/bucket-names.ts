@@ -1,4 +1,4 @@
-import { streamName, type StreamName } from './ids';
+import { streamName, type StreamName } from './ids.ts';
 
 /** A stream that clients use as a bucket, recognised by its name. */
 export type BucketKind = 'keyValue' | 'objects';

@@ -1,4 +1,4 @@
-import type { DurationMs, LocalMs } from './time';
+import type { DurationMs, LocalMs } from './time.ts';
 
 /** Time and randomness, injected so that tests control both. */
 export interface Clock {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { add, approximate, compare, count, max, subtract, type Count } from './count';
+import { fc, test } from '#testing/property.ts';
+import { add, approximate, compare, count, max, subtract, type Count } from './count.ts';
 
 const top = Number.MAX_SAFE_INTEGER;
 const counter: fc.Arbitrary<Count> = fc

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { deepEqual, keepIdentity, keepMapIdentity } from './equality';
+import { fc, test } from '#testing/property.ts';
+import { deepEqual, keepIdentity, keepMapIdentity } from './equality.ts';
 
 const json = fc.anything({ withBigInt: true, maxDepth: 3 });
 const plain = fc.oneof(

@@ -1,4 +1,4 @@
-import type { Result } from '../../lib/result';
+import type { Result } from '#lib/result.ts';
 
 /** A file that the user has chosen: a `Blob`, or in the service a stand-in that reads from the page's `Blob`. */
 export interface FileSource {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName, streamPlace } from './ids';
+import { fc, test } from '#testing/property.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName, streamPlace } from './ids.ts';
 
 /** Names as the decoders allow them: no control characters, and never empty except for the unnamed domain. */
 const name = fc.string({ minLength: 1, unit: 'grapheme' }).map((text) => text.replace(/\p{Cc}/gu, '_'));

@@ -1,4 +1,4 @@
-import type { Brand } from '../../lib/brand';
+import type { Brand } from '#lib/brand.ts';
 
 /** Identifies a server in every Raft group. Stable across restarts, unlike {@link ServerId}. */
 export type ServerName = Brand<string, 'ServerName'>;

@@ -1,5 +1,5 @@
-import type { Count } from './count';
-import type { StreamName } from './ids';
+import type { Count } from './count.ts';
+import type { StreamName } from './ids.ts';
 
 /**
  * How many of the messages that are stored now a change removes. Equal bounds are a count. A change that removes none

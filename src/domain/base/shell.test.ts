@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../testing/property';
-import { accountId } from './ids';
-import { inContext, natsRequest, shellArgument, shellCommand, withHereDocument, type CommandTarget } from './shell';
+import { fc } from '#testing/property.ts';
+import { accountId } from './ids.ts';
+import { inContext, natsRequest, shellArgument, shellCommand, withHereDocument, type CommandTarget } from './shell.ts';
 
 const sh = (script: string, shell = 'sh') => execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8' });
 

@@ -1,6 +1,6 @@
-import { fingerprint } from '../../lib/fingerprint';
-import { printable } from '../../lib/plain-json';
-import type { AccountId, DomainName } from './ids';
+import { fingerprint } from '#lib/fingerprint.ts';
+import { printable } from '#lib/plain-json.ts';
+import type { AccountId, DomainName } from './ids.ts';
 
 /** Control characters, which terminals interpret during a paste and so must be escaped. */
 const control = /(?!\n)\p{Cc}/gu;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { isLiteral, isReservedSubject, isSubject, isSubset, overlapBetween, subjectsOverlap } from './subjects';
+import { fc, test } from '#testing/property.ts';
+import { isLiteral, isReservedSubject, isSubject, isSubset, overlapBetween, subjectsOverlap } from './subjects.ts';
 
 const token = fc.constantFrom('a', 'b', 'c', '*');
 const pattern = fc

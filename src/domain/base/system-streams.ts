@@ -1,4 +1,4 @@
-import { streamPlace, type StreamKey } from './ids';
+import { streamPlace, type StreamKey } from './ids.ts';
 
 /** Streams in which servers store MQTT sessions and messages. Conclave never deletes from them. */
 export function isSystemMade(key: StreamKey): boolean {

@@ -1,5 +1,5 @@
-import type { Brand } from '../../lib/brand';
-import type { Count } from './count';
+import type { Brand } from '#lib/brand.ts';
+import type { Count } from './count.ts';
 
 /** Unix time in milliseconds, by the browser's clock. Compare only with other `LocalMs` values. */
 export type LocalMs = Brand<number, 'LocalMs'>;

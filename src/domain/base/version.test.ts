@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../testing/builders';
-import { fc, test } from '../../testing/property';
-import { modelOf } from '../../testing/replay';
-import { compareVersions, isAtLeast, lowestVersion, parseVersion } from './version';
+import { aCluster } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { compareVersions, isAtLeast, lowestVersion, parseVersion } from './version.ts';
 
 describe('versions', () => {
   it.each(['', '2', '2.10', '2.10.x', 'dev', '2.10.27 ', '99999999.1.1'])('reject %j', (text) => {

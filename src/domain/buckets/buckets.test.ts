@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { isLiteral, isSubject } from '../base/subjects';
-import { bucketOf, bucketStream } from '../base/bucket-names';
-import { isKey, isKeyFilter, isPortableKey } from './buckets';
+import { fc, test } from '#testing/property.ts';
+import { isLiteral, isSubject } from '#domain/base/subjects.ts';
+import { bucketOf, bucketStream } from '#domain/base/bucket-names.ts';
+import { isKey, isKeyFilter, isPortableKey } from './buckets.ts';
 
 describe('a bucket', () => {
   it('is recognized by its stream name', () => {

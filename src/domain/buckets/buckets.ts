@@ -1,7 +1,7 @@
-import type { Count } from '../base/count';
-import type { FinishedFile, SinkFault } from '../base/files';
-import type { ServerMs } from '../base/time';
-import { isToken } from '../base/token';
+import type { Count } from '#domain/base/count.ts';
+import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import { isToken } from '#domain/base/token.ts';
 
 /** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { serverMs } from '../base/time';
-import type { KeyRow } from './buckets';
-import { mergeKeys } from './key-list';
+import { fc, test } from '#testing/property.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { KeyRow } from './buckets.ts';
+import { mergeKeys } from './key-list.ts';
 
 const row = (key: string, revision: number): KeyRow => ({ key, revision, operation: 'put', at: serverMs(0), size: 1 });
 const rows = fc.array(fc.tuple(fc.string({ maxLength: 3 }), fc.nat())).map((all) => all.map((one) => row(...one)));

@@ -1,4 +1,4 @@
-import type { KeyRow } from './buckets';
+import type { KeyRow } from './buckets.ts';
 
 const byName = (a: KeyRow, b: KeyRow) => (a.key < b.key ? -1 : Number(a.key > b.key));
 

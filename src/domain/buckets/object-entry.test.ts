@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { entryOf, isPlainToken } from './object-entry';
+import { fc, test } from '#testing/property.ts';
+import { entryOf, isPlainToken } from './object-entry.ts';
 
 it('an entry encodes the name as UTF-8, as other clients do', () => {
   expect(entryOf('a file.bin')).toBe('YSBmaWxlLmJpbg==');

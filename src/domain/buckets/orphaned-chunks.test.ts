@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { serverMs } from '../base/time';
-import { isIdleLongEnough, orphanIdleTime } from './orphaned-chunks';
+import { serverMs } from '#domain/base/time.ts';
+import { isIdleLongEnough, orphanIdleTime } from './orphaned-chunks.ts';
 
 it('chunks are settled once neither an upload nor a restore can still add to them', () => {
   const now = serverMs(Date.parse('2026-12-20T12:00:00Z'));

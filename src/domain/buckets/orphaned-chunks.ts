@@ -1,4 +1,4 @@
-import type { DurationMs, ServerMs } from '../base/time';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
 
 /** Chunks that no entry refers to. */
 export interface OrphanedChunks {

@@ -1,7 +1,7 @@
-import type { Count } from '../base/count';
-import { isSubset, subjectsOverlap } from '../base/subjects';
-import type { LocalMs, ServerMs } from '../base/time';
-import type { StreamModel } from '../cluster/model/cluster-model';
+import type { Count } from '#domain/base/count.ts';
+import { isSubset, subjectsOverlap } from '#domain/base/subjects.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 const ofConsumers = '$JS.EVENT.ADVISORY.CONSUMER';
 const ofFailures = [`${ofConsumers}.MAX_DELIVERIES.>`, `${ofConsumers}.MSG_TERMINATED.>`];

@@ -1,8 +1,8 @@
-import { fingerprint } from '../../lib/fingerprint';
-import type { ConsumerKey } from '../base/ids';
-import type { Ways } from './choose-way';
-import type { ResendPlan } from './resend';
-import type { PublishRoute } from './routing';
+import { fingerprint } from '#lib/fingerprint.ts';
+import type { ConsumerKey } from '#domain/base/ids.ts';
+import type { Ways } from './choose-way.ts';
+import type { ResendPlan } from './resend.ts';
+import type { PublishRoute } from './routing.ts';
 
 type Promised = Pick<ResendPlan, 'messages' | 'publishing' | 'direct' | 'mayRepeat'>;
 

@@ -1,8 +1,8 @@
-import { compare } from '../base/count';
-import { isOpen } from '../cluster/model/failure-state';
-import type { FailureLedger } from './ledger';
-import { passesOn, type DestinationConsumer, type PublishRoute } from './routing';
-import { isUnsent, type SkipReason, type TrackedMessage } from './tracked-message';
+import { compare } from '#domain/base/count.ts';
+import { isOpen } from '#domain/cluster/model/failure-state.ts';
+import type { FailureLedger } from './ledger.ts';
+import { passesOn, type DestinationConsumer, type PublishRoute } from './routing.ts';
+import { isUnsent, type SkipReason, type TrackedMessage } from './tracked-message.ts';
 
 /** What a plan needs to know of a message. One of a replay is not tracked before its run starts. */
 export type RoutedMessage = Pick<TrackedMessage, 'consumer' | 'sequence' | 'isRemoved' | 'kept'>;

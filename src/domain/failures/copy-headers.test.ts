@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { HeaderLines } from '../publishing/publish';
-import { carriedHeaders, headerValue, originalsOf } from './copy-headers';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { carriedHeaders, headerValue, originalsOf } from './copy-headers.ts';
 
 function messageWith(text: string) {
   const lines = text === '' ? [] : text.split(', ');

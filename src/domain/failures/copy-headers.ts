@@ -1,10 +1,10 @@
-import { count, type Count } from '../base/count';
-import { streamPlace } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import type { StreamMessage } from '../messages/reading/messages';
-import type { HeaderLines } from '../publishing/publish';
-import { ownHeaders } from '../publishing/republish';
-import type { TrackedMessage } from './tracked-message';
+import { count, type Count } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { ownHeaders } from '#domain/publishing/republish.ts';
+import type { TrackedMessage } from './tracked-message.ts';
 
 type WithHeaders = Pick<StreamMessage, 'headers' | 'headerBlock'>;
 

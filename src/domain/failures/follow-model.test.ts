@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { at } from '../../testing/builders';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../base/ids';
-import type { ClusterModel } from '../cluster/model/cluster-model';
-import { followModel, forgetStream } from './follow-model';
-import { FailureLedger } from './ledger';
+import { at } from '#testing/builders.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { followModel, forgetStream } from './follow-model.ts';
+import { FailureLedger } from './ledger.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const consumer = consumerKey(stream, consumerName('A'));

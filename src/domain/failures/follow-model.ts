@@ -1,11 +1,11 @@
-import { compare } from '../base/count';
-import type { AccountId, StreamKey } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../cluster/model/cluster-model';
-import { keepStreamOf } from './keep-stream';
-import type { FailureLedger } from './ledger';
-import { hasExpired } from './retention';
-import type { FailedMessage, SentAttempt } from './tracked-message';
+import { compare } from '#domain/base/count.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { keepStreamOf } from './keep-stream.ts';
+import type { FailureLedger } from './ledger.ts';
+import { hasExpired } from './retention.ts';
+import type { FailedMessage, SentAttempt } from './tracked-message.ts';
 
 /** The stream's leader stamps a message, and the consumer's leader its failure (ms). */
 export const maxClockSkew = 5000;

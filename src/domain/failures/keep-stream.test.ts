@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../testing/builders';
-import { Replay } from '../../testing/replay';
-import { accountId, domainName, streamKey, streamName, streamPlace } from '../base/ids';
-import { maxNameBytes } from '../base/subjects';
-import type { StreamModel } from '../cluster/model/cluster-model';
-import { isKeepStreamFor, keepPrefixOf, keepStreamConfig, keepStreamOf, losesFailedMessages } from './keep-stream';
+import { aCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
+import { maxNameBytes } from '#domain/base/subjects.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isKeepStreamFor, keepPrefixOf, keepStreamConfig, keepStreamOf, losesFailedMessages } from './keep-stream.ts';
 
 const keyOf = (name: string, domain = '') => streamKey(domainName(domain), accountId('APP'), streamName(name));
 const model = new Replay().then(

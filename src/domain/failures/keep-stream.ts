@@ -1,16 +1,16 @@
-import { fingerprint } from '../../lib/fingerprint';
-import type { Outcome } from '../actions/commands/command';
-import type { Count } from '../base/count';
-import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../base/ids';
-import { maxNameBytes, utf8Bytes } from '../base/subjects';
-import type { DurationNs } from '../base/time';
-import { isAtLeast } from '../base/version';
-import type { ClusterModel, StreamModel } from '../cluster/model/cluster-model';
-import { streamConfig, type StreamConfig } from '../config/stream/fields';
-import type { StreamMessage } from '../messages/reading/messages';
-import type { HeaderLines } from '../publishing/publish';
-import { carriedHeaders, headerValue } from './copy-headers';
-import type { FailedMessage, TrackedMessage } from './tracked-message';
+import { fingerprint } from '#lib/fingerprint.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import type { Count } from '#domain/base/count.ts';
+import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { maxNameBytes, utf8Bytes } from '#domain/base/subjects.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { carriedHeaders, headerValue } from './copy-headers.ts';
+import type { FailedMessage, TrackedMessage } from './tracked-message.ts';
 
 /** The bounds of the stream that keeps copies. At either of them, its oldest copies go. */
 export interface KeepLimits {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aFailure, consumerOf, ledgerOf, failuresUpTo } from '../../testing/failure-reports';
-import { localMs, serverMs } from '../base/time';
-import type { FailureLedger } from './ledger';
-import { hasExpired, listedAfterEnd, maxFailedMessages, maxFailingConsumers } from './retention';
-import type { SentAttempt } from './tracked-message';
+import { aFailure, consumerOf, ledgerOf, failuresUpTo } from '#testing/failure-reports.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import type { FailureLedger } from './ledger.ts';
+import { hasExpired, listedAfterEnd, maxFailedMessages, maxFailingConsumers } from './retention.ts';
+import type { SentAttempt } from './tracked-message.ts';
 
 const later = { at: localMs(900), time: serverMs(900) };
 const ofOther = { consumer: consumerOf('worker', 'OTHER') };

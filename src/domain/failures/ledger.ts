@@ -1,9 +1,9 @@
-import type { Count } from '../base/count';
-import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import { isRemoval } from '../cluster/diagnosis/work/advisories';
-import { isSettled } from '../cluster/model/failure-state';
-import { surplusConsumersOf, surplusOf } from './retention';
+import type { Count } from '#domain/base/count.ts';
+import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isRemoval } from '#domain/cluster/diagnosis/work/advisories.ts';
+import { isSettled } from '#domain/cluster/model/failure-state.ts';
+import { surplusConsumersOf, surplusOf } from './retention.ts';
 import {
   failureStateOf,
   isFailure,
@@ -14,7 +14,7 @@ import {
   type SentAttempt,
   type TrackedMessage,
   type TrackedRef,
-} from './tracked-message';
+} from './tracked-message.ts';
 
 /** Keeps a ledger across restarts. */
 export interface LedgerJournal {

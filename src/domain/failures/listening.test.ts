@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { accountId } from '../base/ids';
-import { localMs } from '../base/time';
-import { ListeningRecord } from './listening';
+import { accountId } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { ListeningRecord } from './listening.ts';
 
 const [app, other] = [accountId('APP'), accountId('OTHER')];
 const [first, second] = [{}, {}];

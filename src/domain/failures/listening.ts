@@ -1,5 +1,5 @@
-import type { AccountId } from '../base/ids';
-import { localMs, type LocalMs } from '../base/time';
+import type { AccountId } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
 
 /** A time in which failures may have gone unnoticed. `from: null`: all time before. `to: null`: it has not ended. */
 export interface ListeningGap {

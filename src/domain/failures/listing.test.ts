@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { aFailure, consumerOf, ledgerOf, failuresUpTo } from '../../testing/failure-reports';
-import { accountId } from '../base/ids';
+import { aFailure, consumerOf, ledgerOf, failuresUpTo } from '#testing/failure-reports.ts';
+import { accountId } from '#domain/base/ids.ts';
 import {
   allFailures,
   candidatesOf,
@@ -10,7 +10,7 @@ import {
   type FailureFilter,
   type FailureQuery,
   type ReadContents,
-} from './listing';
+} from './listing.ts';
 
 const reason = { event: 'messageTerminated', why: 'no stock' } as const;
 const other = consumerOf('worker', 'OTHER');

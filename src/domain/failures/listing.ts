@@ -1,12 +1,12 @@
-import type { AccountQueryFailure } from '../account/queries';
-import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import { failureStates, isOpen, type FailureState } from '../cluster/model/failure-state';
-import type { BodyStart } from '../messages/bodies/body-start';
-import type { Preview } from '../messages/bodies/preview';
-import type { FailureLedger } from './ledger';
-import type { ResendTrouble } from './resend';
-import type { FailureEvent, TrackedMessage, TrackedRef } from './tracked-message';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountId, ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { failureStates, isOpen, type FailureState } from '#domain/cluster/model/failure-state.ts';
+import type { BodyStart } from '#domain/messages/bodies/body-start.ts';
+import type { Preview } from '#domain/messages/bodies/preview.ts';
+import type { FailureLedger } from './ledger.ts';
+import type { ResendTrouble } from './resend.ts';
+import type { FailureEvent, TrackedMessage, TrackedRef } from './tracked-message.ts';
 
 export interface FailureReason {
   readonly event: FailureEvent;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../testing/builders';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../base/ids';
-import { consumerConfig, type ConsumerConfig } from '../config/consumer/fields';
-import { streamConfig, type StreamConfig } from '../config/stream/fields';
-import { basisOf, isAgreed } from './agreement';
-import { chooseWay, waysOf } from './choose-way';
-import { FailureLedger } from './ledger';
-import type { DirectOffer } from './resend';
-import { countPlan } from './resend-plan';
-import { routerFor, type DestinationConsumer, type PublishDestination } from './routing';
+import { at } from '#testing/builders.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { basisOf, isAgreed } from './agreement.ts';
+import { chooseWay, waysOf } from './choose-way.ts';
+import { FailureLedger } from './ledger.ts';
+import type { DirectOffer } from './resend.ts';
+import { countPlan } from './resend-plan.ts';
+import { routerFor, type DestinationConsumer, type PublishDestination } from './routing.ts';
 
 const streamOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const keyOf = (name: string) => consumerKey(streamOf('S'), consumerName(name));

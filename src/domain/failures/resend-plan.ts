@@ -1,9 +1,9 @@
-import type { ConsumerKey } from '../base/ids';
-import { chooseWay, waysOf, type RoutedMessage } from './choose-way';
-import type { FailureLedger } from './ledger';
-import type { DirectOffer, PlannedDirect, PlannedPublishing, ResendChoices, ResendPlan } from './resend';
-import type { PublishDestination, PublishRoute } from './routing';
-import type { SkipReason } from './tracked-message';
+import type { ConsumerKey } from '#domain/base/ids.ts';
+import { chooseWay, waysOf, type RoutedMessage } from './choose-way.ts';
+import type { FailureLedger } from './ledger.ts';
+import type { DirectOffer, PlannedDirect, PlannedPublishing, ResendChoices, ResendPlan } from './resend.ts';
+import type { PublishDestination, PublishRoute } from './routing.ts';
+import type { SkipReason } from './tracked-message.ts';
 
 /** A message that has been read for a plan. */
 export interface PlannedMessage {

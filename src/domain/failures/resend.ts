@@ -1,9 +1,9 @@
-import type { AccountQueryFailure } from '../account/queries';
-import type { Count } from '../base/count';
-import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
-import type { RangeArgs } from '../messages/reading/message-search';
-import type { FailureSelection } from './listing';
-import type { SkipReason } from './tracked-message';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { RangeArgs } from '#domain/messages/reading/message-search.ts';
+import type { FailureSelection } from './listing.ts';
+import type { SkipReason } from './tracked-message.ts';
 
 /** The subject that a message of a replay is published to. */
 export type ReplayTarget =

@@ -1,7 +1,7 @@
-import type { AccountId } from '../base/ids';
-import type { DurationMs, LocalMs } from '../base/time';
-import { isSettled } from '../cluster/model/failure-state';
-import { isSent, type FailedMessage } from './tracked-message';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { isSettled } from '#domain/cluster/model/failure-state.ts';
+import { isSent, type FailedMessage } from './tracked-message.ts';
 
 /** Of all accounts of a cluster together. */
 export const maxFailedMessages = 150_000;

@@ -1,13 +1,13 @@
-import { bucketOf } from '../base/bucket-names';
-import type { Count } from '../base/count';
-import type { ConsumerKey, StreamKey } from '../base/ids';
-import { isSubset } from '../base/subjects';
-import { isSystemMade } from '../base/system-streams';
-import type { ConsumerConfig } from '../config/consumer/fields';
-import type { StreamConfig } from '../config/stream/fields';
-import type { StoredData } from '../config/stream/stored-data';
-import { storedSubject, subjectRefusal } from '../publishing/publish-subject';
-import type { SkipReason } from './tracked-message';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import { isSubset } from '#domain/base/subjects.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StoredData } from '#domain/config/stream/stored-data.ts';
+import { storedSubject, subjectRefusal } from '#domain/publishing/publish-subject.ts';
+import type { SkipReason } from './tracked-message.ts';
 
 /** A stream that messages may be published to, as its leader and those of its consumers have just reported it. */
 export interface PublishDestination {

@@ -1,7 +1,7 @@
-import type { Count } from '../base/count';
-import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
-import type { LocalMs, ServerMs } from '../base/time';
-import type { FailureState } from '../cluster/model/failure-state';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { FailureState } from '#domain/cluster/model/failure-state.ts';
 
 export type FailureEvent = 'maxDeliveries' | 'messageTerminated';
 

@@ -1,8 +1,8 @@
 /** How consumers are carried from one stream to another. */
-import { subjectsOverlap } from '../base/subjects';
-import { isLongLived } from '../cluster/model/consumer-plan';
-import type { JsonObject } from '../config/schema/write';
-import { textsIn, without } from './settings';
+import { subjectsOverlap } from '#domain/base/subjects.ts';
+import { isLongLived } from '#domain/cluster/model/consumer-plan.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { textsIn, without } from './settings.ts';
 
 /** A consumer as its leader reports it. */
 export interface SeenConsumer {

@@ -1,12 +1,12 @@
-import { streamPlace } from '../base/ids';
-import { isAssetName, isSendable, maxNameBytes, utf8Bytes } from '../base/subjects';
-import { isClosed } from '../base/closed-subject';
-import { firstNeeded, isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers';
-import { couldDisplace, unreadOf } from './pause-room';
-import { specialFeatures } from './plain-stream';
-import { isSince, remarksOf, type ObstacleCode } from './plan';
-import type { ConversionDraft } from './plan-conversion';
-import { textsIn } from './settings';
+import { streamPlace } from '#domain/base/ids.ts';
+import { isAssetName, isSendable, maxNameBytes, utf8Bytes } from '#domain/base/subjects.ts';
+import { isClosed } from '#domain/base/closed-subject.ts';
+import { firstNeeded, isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers.ts';
+import { couldDisplace, unreadOf } from './pause-room.ts';
+import { specialFeatures } from './plain-stream.ts';
+import { isSince, remarksOf, type ObstacleCode } from './plan.ts';
+import type { ConversionDraft } from './plan-conversion.ts';
+import { textsIn } from './settings.ts';
 
 /** What keeps a conversion from being done safely. */
 export function conversionObstacles(

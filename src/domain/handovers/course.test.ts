@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { controlsOf, conversionSteps, failoverSteps, holdsApplications, whereabouts } from './course';
-import type { Handover } from './handover';
+import { controlsOf, conversionSteps, failoverSteps, holdsApplications, whereabouts } from './course.ts';
+import type { Handover } from './handover.ts';
 
 function course(kind: Handover['kind'], steps: Handover['steps']) {
   return steps.map(({ name }, step) => {

@@ -1,5 +1,5 @@
 /** The order of a handover's steps, and what follows from how far it has come. */
-import type { ComeBackChoices, Handover, HandoverControl, HandoverStep } from './handover';
+import type { ComeBackChoices, Handover, HandoverControl, HandoverStep } from './handover.ts';
 
 type StepName = HandoverStep['name'];
 type Course = Pick<Handover, 'kind' | 'steps' | 'step'>;

@@ -2,9 +2,9 @@
  * In a handover, one stream takes over from another: in a conversion, in a failover to a mirror, and when the origin
  * comes back afterwards. `docs/internals/handovers.md` gives an overview.
  */
-import type { AccountQueryFailure } from '../account/queries';
-import type { AccountId, DomainName, StreamKey } from '../base/ids';
-import type { DurationMs, LocalMs } from '../base/time';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountId, DomainName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 /** A stream in one of the service's clusters. */
 export interface StreamInCluster {

@@ -1,12 +1,12 @@
-import type { Command } from '../actions/commands/command';
-import { createConsumerAgain, createStreamAgain } from '../actions/expected/create-again';
-import { approximate } from '../base/count';
-import type { StreamKey } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import type { ClusterModel } from '../cluster/model/cluster-model';
-import { floorOf } from '../cluster/model/consumer-floor';
-import { isLasting, isOfCopy } from '../cluster/model/consumer-plan';
-import { maxCarriedConsumers, type KeptConsumer } from './consumers';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { createConsumerAgain, createStreamAgain } from '#domain/actions/expected/create-again.ts';
+import { approximate } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
+import { isLasting, isOfCopy } from '#domain/cluster/model/consumer-plan.ts';
+import { maxCarriedConsumers, type KeptConsumer } from './consumers.ts';
 
 /** What a failover needs to know of a mirror's origin, which can no longer be asked by then. */
 export interface OriginNote {

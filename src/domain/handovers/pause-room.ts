@@ -1,10 +1,10 @@
 /** Whether a stream can hold what arrives while its consumers are paused, and still keep what they have not read. */
-import type { DurationMs } from '../base/time';
-import type { JsonObject } from '../config/schema/write';
-import { readStreamConfig } from '../config/stream/wire';
-import { canDisplace, displacingLimits } from '../publishing/room';
-import type { SeenStream } from './plan';
-import { limitIn } from './settings';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { canDisplace, displacingLimits } from '#domain/publishing/room.ts';
+import type { SeenStream } from './plan.ts';
+import { limitIn } from './settings.ts';
 
 export interface Volume {
   readonly messages: number;

@@ -1,6 +1,6 @@
-import { bucketOf } from '../base/bucket-names';
-import type { JsonObject } from '../config/schema/write';
-import { textsIn } from './settings';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { textsIn } from './settings.ts';
 
 /** With these, a message means more than its subject, headers and body, and a copy does not keep that meaning. */
 const specialSettings = ['allow_msg_counter', 'allow_msg_schedules', 'allow_msg_ttl', 'allow_rollup_hdrs', 'sources'];

@@ -1,10 +1,10 @@
-import { fingerprint } from '../../lib/fingerprint';
-import { streamPlace } from '../base/ids';
-import type { FailoverMark } from '../cluster/model/failover-mark';
-import { jsonText } from '../config/schema/json-text';
-import { comeBackSteps } from './course';
-import type { ComeBackChoices } from './handover';
-import { specialFeatures } from './plain-stream';
+import { fingerprint } from '#lib/fingerprint.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { FailoverMark } from '#domain/cluster/model/failover-mark.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { comeBackSteps } from './course.ts';
+import type { ComeBackChoices } from './handover.ts';
+import { specialFeatures } from './plain-stream.ts';
 import {
   remarksOf,
   type HandoverPlan,
@@ -12,8 +12,8 @@ import {
   type ObstacleCode,
   type OrderedPlan,
   type SeenStream,
-} from './plan';
-import { limitsSubjects, mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings';
+} from './plan.ts';
+import { limitsSubjects, mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings.ts';
 
 export interface ComeBackFacts {
   readonly mark: FailoverMark;

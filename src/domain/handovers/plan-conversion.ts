@@ -1,12 +1,12 @@
-import { fingerprint } from '../../lib/fingerprint';
-import { streamKey, streamName, streamPlace } from '../base/ids';
-import type { DurationMs } from '../base/time';
-import { jsonText } from '../config/schema/json-text';
-import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consumers';
-import { conversionObstacles } from './conversion-obstacles';
-import { conversionSteps } from './course';
-import type { ConversionChoices, Leg, StreamInCluster } from './handover';
-import { shortestWait, type Volume } from './pause-room';
+import { fingerprint } from '#lib/fingerprint.ts';
+import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consumers.ts';
+import { conversionObstacles } from './conversion-obstacles.ts';
+import { conversionSteps } from './course.ts';
+import type { ConversionChoices, Leg, StreamInCluster } from './handover.ts';
+import { shortestWait, type Volume } from './pause-room.ts';
 import {
   isSince,
   mayStopPromotedReplica,
@@ -16,8 +16,8 @@ import {
   type NoteCode,
   type OrderedPlan,
   type SeenStream,
-} from './plan';
-import { convertedSettings, limitsSubjects, ownSettings } from './settings';
+} from './plan.ts';
+import { convertedSettings, limitsSubjects, ownSettings } from './settings.ts';
 
 export interface ConversionFacts {
   readonly stream: SeenStream;

@@ -1,15 +1,15 @@
-import { fingerprint } from '../../lib/fingerprint';
-import { streamKey, streamName, streamPlace, type StreamKey } from '../base/ids';
-import { isSubject } from '../base/subjects';
-import type { LocalMs } from '../base/time';
-import { jsonText } from '../config/schema/json-text';
-import type { JsonObject } from '../config/schema/write';
-import { isClosed } from '../base/closed-subject';
-import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumers';
-import { failoverSteps } from './course';
-import type { FailoverChoices } from './handover';
-import { couldDisplace, shortestWait, type StreamLoad } from './pause-room';
-import { specialFeatures } from './plain-stream';
+import { fingerprint } from '#lib/fingerprint.ts';
+import { streamKey, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { isClosed } from '#domain/base/closed-subject.ts';
+import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumers.ts';
+import { failoverSteps } from './course.ts';
+import type { FailoverChoices } from './handover.ts';
+import { couldDisplace, shortestWait, type StreamLoad } from './pause-room.ts';
+import { specialFeatures } from './plain-stream.ts';
 import {
   isSince,
   mayStopPromotedReplica,
@@ -21,8 +21,8 @@ import {
   type ObstacleCode,
   type OrderedPlan,
   type SeenStream,
-} from './plan';
-import { limitIn, objectIn, ownSettings, promotedSettings, settingsIn, textsIn } from './settings';
+} from './plan.ts';
+import { limitIn, objectIn, ownSettings, promotedSettings, settingsIn, textsIn } from './settings.ts';
 
 export interface KnownOrigin {
   readonly stream: StreamKey;

@@ -1,10 +1,10 @@
-import type { ServerName } from '../base/ids';
-import type { Removal } from '../base/removal';
-import type { DurationMs, LocalMs, ServerMs } from '../base/time';
-import type { Version } from '../base/version';
-import type { JsonObject } from '../config/schema/write';
-import type { KeptConsumer } from './consumers';
-import type { Handover, HandoverTrouble } from './handover';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import type { KeptConsumer } from './consumers.ts';
+import type { Handover, HandoverTrouble } from './handover.ts';
 
 /** A stream as its leader reports it. */
 export interface SeenStream {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
-import { localMs, serverMs } from '../base/time';
-import { parseVersion } from '../base/version';
-import type { JsonObject } from '../config/schema/write';
-import type { SeenConsumer } from './consumers';
-import type { ConversionChoices } from './handover';
-import type { OrderedPlan, SeenStream } from './plan';
-import { planComeBack } from './plan-come-back';
-import { planConversion, type ConversionFacts } from './plan-conversion';
-import { planFailover, type FailoverFacts } from './plan-failover';
-import { settingsIn } from './settings';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import type { SeenConsumer } from './consumers.ts';
+import type { ConversionChoices } from './handover.ts';
+import type { OrderedPlan, SeenStream } from './plan.ts';
+import { planComeBack } from './plan-come-back.ts';
+import { planConversion, type ConversionFacts } from './plan-conversion.ts';
+import { planFailover, type FailoverFacts } from './plan-failover.ts';
+import { settingsIn } from './settings.ts';
 
 const keyOf = (name: string, account = 'APP', domain = '') =>
   streamKey(domainName(domain), accountId(account), streamName(name));

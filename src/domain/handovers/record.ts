@@ -1,7 +1,7 @@
-import type { LocalMs } from '../base/time';
-import { currentLeg, holdsApplications, isBeforeSwitch } from './course';
-import type { Handover } from './handover';
-import type { HandoverOrder, HandoverPlan } from './plan';
+import type { LocalMs } from '#domain/base/time.ts';
+import { currentLeg, holdsApplications, isBeforeSwitch } from './course.ts';
+import type { Handover } from './handover.ts';
+import type { HandoverOrder, HandoverPlan } from './plan.ts';
 
 /** All that the service saves of a handover. It is written before each step, and holds no part of a message. */
 export interface HandoverRecord extends Omit<Handover, 'progress' | 'keepsWaiting'>, HandoverOrder {

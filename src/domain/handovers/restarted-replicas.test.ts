@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { serverName } from '../base/ids';
-import { localMs } from '../base/time';
-import { lacksMessages, restartedSince } from './restarted-replicas';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { lacksMessages, restartedSince } from './restarted-replicas.ts';
 
 type Held = readonly [messages: number, lastSeq: number] | null;
 

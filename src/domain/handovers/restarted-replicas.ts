@@ -3,11 +3,11 @@
  * reports that replica as current. Only the figures that each server reports for itself show this.
  * See docs/internals/server-facts.md.
  */
-import { compare } from '../base/count';
-import type { ServerName } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import { removedFrom } from '../cluster/losses/compare';
-import type { ClusterModel, StreamModel } from '../cluster/model/cluster-model';
+import { compare } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { removedFrom } from '#domain/cluster/losses/compare.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 type Replicated = Pick<StreamModel, 'replicas'>;
 

@@ -2,15 +2,15 @@
  * The configurations that a stream passes through in a handover. They are kept as the servers report them, so that
  * fields which Conclave does not know are passed on.
  */
-import { invariant } from '../../lib/invariant';
-import { streamPlace } from '../base/ids';
-import { failoverPrefix, metadataOfMark, type FailoverMark } from '../cluster/model/failover-mark';
-import { replacedByKey } from '../cluster/model/previous-copy';
-import { parseJsonText } from '../config/schema/json-text';
-import { isServerMetadata } from '../config/schema/server-metadata';
-import { isList, isObject, plain, type Json, type JsonObject } from '../config/schema/write';
-import { closedSubject, isClosed } from '../base/closed-subject';
-import type { ConversionChoices } from './handover';
+import { invariant } from '#lib/invariant.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { failoverPrefix, metadataOfMark, type FailoverMark } from '#domain/cluster/model/failover-mark.ts';
+import { replacedByKey } from '#domain/cluster/model/previous-copy.ts';
+import { parseJsonText } from '#domain/config/schema/json-text.ts';
+import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
+import { isList, isObject, plain, type Json, type JsonObject } from '#domain/config/schema/write.ts';
+import { closedSubject, isClosed } from '#domain/base/closed-subject.ts';
+import type { ConversionChoices } from './handover.ts';
 
 /** Marks a copy as made by one handover, which may therefore delete it. */
 const ownerKey = 'conclave.handover';

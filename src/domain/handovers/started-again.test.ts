@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { serverMs } from '../base/time';
-import { hasStartedAgain } from './started-again';
+import { serverMs } from '#domain/base/time.ts';
+import { hasStartedAgain } from './started-again.ts';
 
 const seen = (firstSeq: number, lastSeq: number, firstTime: number, storage = 'memory') => ({
   settings: { storage },

@@ -1,4 +1,4 @@
-import type { SeenStream } from './plan';
+import type { SeenStream } from './plan.ts';
 
 type Seen = Pick<SeenStream, 'settings' | 'messages' | 'firstSeq' | 'firstTime' | 'lastSeq'>;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sendingRefusal, serviceErrorOf } from './request';
+import { sendingRefusal, serviceErrorOf } from './request.ts';
 
 it.each([
   ['stock.check', [], null],

@@ -1,8 +1,8 @@
-import type { AccountId } from '../base/ids';
-import { isReservedSubject } from '../base/subjects';
-import type { DurationMs } from '../base/time';
-import type { HeaderLines } from '../publishing/publish';
-import { isServerSubject } from '../session/access/server-subject';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isReservedSubject } from '#domain/base/subjects.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { isServerSubject } from '#domain/session/access/server-subject.ts';
 
 export const maxReplyWait: DurationMs = 30_000;
 

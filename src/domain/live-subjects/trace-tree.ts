@@ -1,4 +1,4 @@
-import { isSentOn, isWholeTrace, type TraceEvent, type TraceReport } from './trace';
+import { isSentOn, isWholeTrace, type TraceEvent, type TraceReport } from './trace.ts';
 
 /**
  * The kinds of connection, by the servers' numbering. All others are the server's own.

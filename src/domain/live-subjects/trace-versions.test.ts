@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { doubtfulServers, type LinkList } from './trace-versions';
+import { doubtfulServers, type LinkList } from './trace-versions.ts';
 
 const server = (name: string, version = '2.11.0') => ({ id: `id of ${name}`, name, version });
 const [a, b] = [server('a'), server('b')];

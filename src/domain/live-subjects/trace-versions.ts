@@ -1,5 +1,5 @@
-import { isAtLeast } from '../base/version';
-import type { DoubtfulServer } from './trace';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { DoubtfulServer } from './trace.ts';
 
 /** An older server takes a trace for an ordinary message, and delivers it. */
 const firstWithTraces = { major: 2, minor: 11, patch: 0, pre: '' };

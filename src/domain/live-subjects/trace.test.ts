@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { accountId } from '../base/ids';
-import { isWholeTrace, tenantTrace, type TraceEvent, type TraceReport } from './trace';
-import { traceTree, type TraceStop } from './trace-tree';
+import { accountId } from '#domain/base/ids.ts';
+import { isWholeTrace, tenantTrace, type TraceEvent, type TraceReport } from './trace.ts';
+import { traceTree, type TraceStop } from './trace-tree.ts';
 
 const blank = { kind: 0, name: '', account: '', subject: '', queue: '', hop: '', error: '', isUnwanted: false };
 const event = (type: TraceEvent['type'], rest: Partial<TraceEvent> = {}): TraceEvent => ({ ...blank, type, ...rest });

@@ -1,4 +1,4 @@
-import type { AccountId } from '../base/ids';
+import type { AccountId } from '#domain/base/ids.ts';
 
 export interface TraceArgs {
   readonly account: AccountId;

@@ -1,7 +1,7 @@
-import { isReadable, textOf } from '../messages/bodies/utf8';
-import { base64Of, lineOf } from '../messages/reading/message-lines';
-import type { WatchedMessage } from './watch';
-import type { WatchList } from './watch-list';
+import { isReadable, textOf } from '#domain/messages/bodies/utf8.ts';
+import { base64Of, lineOf } from '#domain/messages/reading/message-lines.ts';
+import type { WatchedMessage } from './watch.ts';
+import type { WatchList } from './watch-list.ts';
 
 /**
  * The lines of a saved watch: the messages that its filter lets through, oldest first, and a summary that accounts for

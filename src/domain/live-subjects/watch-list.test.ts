@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { localMs } from '../base/time';
-import type { SubjectWatchReport, WatchedMessage } from './watch';
-import { watchLines } from './watch-file';
-import { emptyWatchList, filterWatched, maxListed, withReport } from './watch-list';
+import { localMs } from '#domain/base/time.ts';
+import type { SubjectWatchReport, WatchedMessage } from './watch.ts';
+import { watchLines } from './watch-file.ts';
+import { emptyWatchList, filterWatched, maxListed, withReport } from './watch-list.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 

@@ -1,4 +1,4 @@
-import type { SubjectWatchReport, WatchCounts, WatchedMessage } from './watch';
+import type { SubjectWatchReport, WatchCounts, WatchedMessage } from './watch.ts';
 
 /** What a page keeps of a watch. The oldest messages make way for new ones. */
 export const maxListed = { messages: 5000, bytes: 32 * 1024 * 1024 } as const;

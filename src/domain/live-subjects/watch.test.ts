@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { coversInboxes } from './watch';
+import { coversInboxes } from './watch.ts';
 
 it('knows the subjects that can match an inbox', () => {
   const covering = ['>', '*.>', '*.*.*', '_INBOX.>', '_INBOX_worker.*', '_R_.>'];

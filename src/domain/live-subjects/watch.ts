@@ -1,6 +1,6 @@
-import type { AccountId } from '../base/ids';
-import type { DurationMs, LocalMs } from '../base/time';
-import type { HeaderLines } from '../publishing/publish';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
 
 const MiB = 1024 * 1024;
 

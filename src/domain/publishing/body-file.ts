@@ -1,4 +1,4 @@
-import type { Result } from '../../lib/result';
+import type { Result } from '#lib/result.ts';
 
 /** The largest `max_payload` that NATS supports: a larger file is not read into memory at all. */
 export const maxBodyBytes = 64 * 1024 * 1024;

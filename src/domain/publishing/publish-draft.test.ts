@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { headerFault, publicationHeaders } from './publish';
+import { fc, test } from '#testing/property.ts';
+import { headerFault, publicationHeaders } from './publish.ts';
 import {
   emptyDraft,
   faultsOf,
@@ -9,8 +9,8 @@ import {
   publicationOf,
   publishManyArgsOf,
   type PublishDraft,
-} from './publish-draft';
-import { matchesStreamSubjects } from './publish-subject';
+} from './publish-draft.ts';
+import { matchesStreamSubjects } from './publish-subject.ts';
 
 const draft = (part: Partial<PublishDraft>): PublishDraft => ({ ...emptyDraft, subject: 'foo', ...part });
 const faults = (part: Partial<PublishDraft>) => faultsOf(draft(part)).fields;

@@ -1,6 +1,6 @@
-import { count, type Count } from '../base/count';
-import { isToken } from '../base/token';
-import { bodyOf, lacksContent, type BodyFile } from './body-file';
+import { count, type Count } from '#domain/base/count.ts';
+import { isToken } from '#domain/base/token.ts';
+import { bodyOf, lacksContent, type BodyFile } from './body-file.ts';
 import {
   fillTemplate,
   headerFault,
@@ -8,7 +8,7 @@ import {
   type HeaderLines,
   type Publication,
   type PublishManyArgs,
-} from './publish';
+} from './publish.ts';
 
 /** The raw input of the publish form. */
 export interface PublishDraft {

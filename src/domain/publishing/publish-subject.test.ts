@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { subjectRefusal } from './publish-subject';
+import { subjectRefusal } from './publish-subject.ts';
 
 it.each([
   '$JS.API.INFO',

@@ -1,8 +1,8 @@
-import { intersectionOf } from '../base/subjects';
-import { applyTransform } from '../config/schema/apply-transform';
-import type { StreamConfig } from '../config/stream/fields';
-import { patternMatches } from '../session/access/rights';
-import { isServerSubject } from '../session/access/server-subject';
+import { intersectionOf } from '#domain/base/subjects.ts';
+import { applyTransform } from '#domain/config/schema/apply-transform.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { patternMatches } from '#domain/session/access/rights.ts';
+import { isServerSubject } from '#domain/session/access/server-subject.ts';
 
 export type SubjectRefusal = 'serverSubject' | 'foreignSubject';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import { fillTemplate, headerFault, publicationHeaders } from './publish';
+import { fc, test } from '#testing/property.ts';
+import { fillTemplate, headerFault, publicationHeaders } from './publish.ts';
 
 const stream = { name: 'S', republish: null };
 const nothing = { headers: [], id: null, lastSequence: null, lastSubjectSequence: null, ttl: null };

@@ -1,6 +1,6 @@
-import type { Count } from '../base/count';
-import type { StreamKey } from '../base/ids';
-import type { DurationMs } from '../base/time';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** Ordered name-value pairs; a name may repeat. */
 export type HeaderLines = readonly (readonly [name: string, value: string])[];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readHeaderBlock } from '../../wire/ops/stored-message';
-import { streamConfig } from '../../wire/stream';
-import { serverMs } from '../base/time';
-import type { StreamMessage } from '../messages/reading/messages';
+import { readHeaderBlock } from '#wire/ops/stored-message.ts';
+import { streamConfig } from '#wire/stream.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
 import {
   draftFrom,
   droppedHeaders,
@@ -11,7 +11,7 @@ import {
   republishWarnings,
   sameParts,
   withEditedId,
-} from './republish';
+} from './republish.ts';
 
 const config = (fields: object = {}) => streamConfig({ subjects: ['jobs.>'], num_replicas: 1, ...fields });
 const body = new Uint8Array([0x1f, 0x8b, 0]);

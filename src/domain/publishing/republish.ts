@@ -1,10 +1,10 @@
-import type { ReportedStreamConfig } from '../replies/jsz';
-import { ok } from '../../lib/result';
-import { isReadable, textOf } from '../messages/bodies/utf8';
-import type { StreamMessage } from '../messages/reading/messages';
-import type { HeaderLines, Publication } from './publish';
-import { emptyDraft, publicationOf, type PublishDraft } from './publish-draft';
-import { matchesStreamSubjects } from './publish-subject';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { ok } from '#lib/result.ts';
+import { isReadable, textOf } from '#domain/messages/bodies/utf8.ts';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
+import type { HeaderLines, Publication } from './publish.ts';
+import { emptyDraft, publicationOf, type PublishDraft } from './publish-draft.ts';
+import { matchesStreamSubjects } from './publish-subject.ts';
 
 /** A longer text makes a text area unusable, so it is treated like a file. */
 const maxEditedBytes = 1024 * 1024;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isRollup, rolledUpSubjects } from './rollup';
+import { isRollup, rolledUpSubjects } from './rollup.ts';
 
 const headersOf = (text: string) => text.split(',').map((line) => line.split(':') as [string, string]);
 

@@ -1,6 +1,6 @@
-import type { Count } from '../base/count';
-import type { StreamKey } from '../base/ids';
-import type { HeaderLines } from './publish';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { HeaderLines } from './publish.ts';
 
 export interface RollupArgs {
   readonly stream: StreamKey;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { consumerConfig } from '../config/consumer/fields';
-import type { ConsumerInterest } from '../config/removal/stored-messages';
-import { streamConfig, type StreamConfig } from '../config/stream/fields';
-import { additionOf, canDisplace, roomFor, type StreamFill } from './room';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ConsumerInterest } from '#domain/config/removal/stored-messages.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { additionOf, canDisplace, roomFor, type StreamFill } from './room.ts';
 
 const times = { firstTime: null, lastTime: null, at: null };
 const stored = { messages: 100, bytes: 10_000, firstSeq: 1, lastSeq: 100, subjectCount: 4, ...times };

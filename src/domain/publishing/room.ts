@@ -1,12 +1,12 @@
 /** The one decision whether publishing would make a stream discard a message that a consumer still needs. */
-import { add, approximate, min, subtract, type Count, type Limit } from '../base/count';
-import { utf8Bytes } from '../base/subjects';
-import { filtersOf } from '../config/consumer/fields';
-import { covers, unacknowledged } from '../config/removal/interest';
-import { storedBefore, type ConsumerInterest } from '../config/removal/stored-messages';
-import type { StreamConfig } from '../config/stream/fields';
-import type { StoredData } from '../config/stream/stored-data';
-import type { Publication } from './publish';
+import { add, approximate, min, subtract, type Count, type Limit } from '#domain/base/count.ts';
+import { utf8Bytes } from '#domain/base/subjects.ts';
+import { filtersOf } from '#domain/config/consumer/fields.ts';
+import { covers, unacknowledged } from '#domain/config/removal/interest.ts';
+import { storedBefore, type ConsumerInterest } from '#domain/config/removal/stored-messages.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StoredData } from '#domain/config/stream/stored-data.ts';
+import type { Publication } from './publish.ts';
 
 /** A stream and its consumers, as their leaders report them now. */
 export interface StreamFill {

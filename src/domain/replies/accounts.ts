@@ -1,7 +1,7 @@
-import type { Count, Limit } from '../base/count';
-import type { AccountId, DomainName } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import type { ServerInfo } from './server';
+import type { Count, Limit } from '#domain/base/count.ts';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ServerInfo } from './server.ts';
 
 /** One server's response with an entry for each account. */
 export interface PerAccountReply<Entry, Server = Pick<ServerInfo, 'name' | 'domain' | 'version'>> {

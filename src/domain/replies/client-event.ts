@@ -1,8 +1,8 @@
-import type { Count } from '../base/count';
-import type { ConsumerName, DomainName, ServerName, StreamName } from '../base/ids';
-import type { DurationMs, ServerMs } from '../base/time';
-import type { ReportedConsumerConfig, ReportedStreamConfig } from './jsz';
-import type { AssetEvent } from './observation';
+import type { Count } from '#domain/base/count.ts';
+import type { ConsumerName, DomainName, ServerName, StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { ReportedConsumerConfig, ReportedStreamConfig } from './jsz.ts';
+import type { AssetEvent } from './observation.ts';
 
 /** The client that an event names. Of one that came through an import, servers report only the account. */
 export interface EventClient {

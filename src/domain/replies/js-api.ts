@@ -1,4 +1,4 @@
-import type { StreamName } from '../base/ids';
+import type { StreamName } from '#domain/base/ids.ts';
 
 /** One page of `$JS.API.STREAM.NAMES`. */
 export interface StreamNamesPage {

@@ -1,8 +1,8 @@
-import type { Count, Limit } from '../base/count';
-import type { AccountId, ConsumerName, StreamName } from '../base/ids';
-import type { DurationMs, DurationNs, ServerMs } from '../base/time';
-import type { GroupFacts, MetaFacts } from './raft';
-import type { ServerInfo } from './server';
+import type { Count, Limit } from '#domain/base/count.ts';
+import type { AccountId, ConsumerName, StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, DurationNs, ServerMs } from '#domain/base/time.ts';
+import type { GroupFacts, MetaFacts } from './raft.ts';
+import type { ServerInfo } from './server.ts';
 
 /** `$SYS.REQ.SERVER.*.JSZ`. `accounts` is empty unless details were requested. */
 export interface JszReply {

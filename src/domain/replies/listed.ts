@@ -1,6 +1,6 @@
-import type { AccountId, ConsumerName, DomainName, ServerName, StreamKey, StreamName } from '../base/ids';
-import type { LocalMs, ServerMs } from '../base/time';
-import type { ReportedConsumer, ReportedStream } from './jsz';
+import type { AccountId, ConsumerName, DomainName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ReportedConsumer, ReportedStream } from './jsz.ts';
 
 /** The account whose JetStream API is the only source of streams. */
 export interface ListedAccount {

@@ -1,11 +1,19 @@
-import type { AccountId, ConsumerName, DomainName, PeerId, ServerId, ServerName, StreamName } from '../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../base/time';
-import type { AccountDetail, JszReply } from './jsz';
-import type { ApiReport, ConsumerLookup } from './listed';
-import type { RaftzReply } from './raftz';
-import type { ServerInfo } from './server';
-import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './servers';
-import type { StatszReply } from './statsz';
+import type {
+  AccountId,
+  ConsumerName,
+  DomainName,
+  PeerId,
+  ServerId,
+  ServerName,
+  StreamName,
+} from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { AccountDetail, JszReply } from './jsz.ts';
+import type { ApiReport, ConsumerLookup } from './listed.ts';
+import type { RaftzReply } from './raftz.ts';
+import type { ServerInfo } from './server.ts';
+import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './servers.ts';
+import type { StatszReply } from './statsz.ts';
 
 /**
  * The input of the model. `wire/` decodes incoming messages into observations, `domain/cluster/facts` folds them,

@@ -1,6 +1,6 @@
-import type { Count } from '../base/count';
-import type { ClusterName, PeerId, ServerName } from '../base/ids';
-import type { DurationMs, ServerMs } from '../base/time';
+import type { Count } from '#domain/base/count.ts';
+import type { ClusterName, PeerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
 
 /**
  * One row of a `replicas` list: the responder's view of that peer. Only the leader's rows are meaningful.

@@ -1,7 +1,7 @@
-import type { Count } from '../base/count';
-import type { AccountId, PeerId, ServerName } from '../base/ids';
-import type { DurationMs, ServerMs } from '../base/time';
-import type { ServerInfo } from './server';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, PeerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { ServerInfo } from './server.ts';
 
 /**
  * RAFTZ (2.10.26+): the Raft groups in which a server is a peer. A request without an account returns only the meta

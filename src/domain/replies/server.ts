@@ -1,5 +1,5 @@
-import type { ClusterName, DomainName, ServerId, ServerName } from '../base/ids';
-import type { ServerMs } from '../base/time';
+import type { ClusterName, DomainName, ServerId, ServerName } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
 
 /** The responder: the `server` part of every `$SYS.REQ` reply. Hosts are omitted on purpose. */
 export interface ServerInfo {

@@ -1,8 +1,8 @@
-import type { Count, Limit } from '../base/count';
-import type { AccountId, ClusterName, ConsumerName, ServerId, ServerName, StreamName } from '../base/ids';
-import type { DurationMs, ServerMs } from '../base/time';
-import type { MetaFacts } from './raft';
-import type { ServerInfo } from './server';
+import type { Count, Limit } from '#domain/base/count.ts';
+import type { AccountId, ClusterName, ConsumerName, ServerId, ServerName, StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { MetaFacts } from './raft.ts';
+import type { ServerInfo } from './server.ts';
 
 /** `$SYS.REQ.SERVER.PING.IDZ` (2.10+): the cheapest liveness check, without the usual envelope. */
 export interface IdzReply {

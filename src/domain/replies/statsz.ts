@@ -1,8 +1,8 @@
-import type { Count } from '../base/count';
-import type { ServerMs } from '../base/time';
-import type { JszTotals } from './jsz';
-import type { MetaFacts } from './raft';
-import type { ServerInfo } from './server';
+import type { Count } from '#domain/base/count.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { JszTotals } from './jsz.ts';
+import type { MetaFacts } from './raft.ts';
+import type { ServerInfo } from './server.ts';
 
 /**
  * Reply to `$SYS.REQ.SERVER.*.STATSZ`, and the broadcast `$SYS.SERVER.<id>.STATSZ` (every 10 s when idle).

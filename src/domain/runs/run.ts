@@ -1,13 +1,13 @@
-import type { JobRequest } from '../account/client-queries';
-import type { BulkAction } from '../actions/bulk/bulk';
-import type { Command, Outcome } from '../actions/commands/command';
-import type { SequenceStepState } from '../actions/steps/run-steps';
-import { streamPlace, type AccountId, type ServerName, type StreamKey } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import type { ResendTask } from '../failures/resend';
-import { handoverKinds, type HandoverTask } from '../handovers/handover';
-import type { MoveChoices } from '../streaming/move/move';
-import type { VerificationTask } from './verification';
+import type { JobRequest } from '#domain/account/client-queries.ts';
+import type { BulkAction } from '#domain/actions/bulk/bulk.ts';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import type { SequenceStepState } from '#domain/actions/steps/run-steps.ts';
+import { streamPlace, type AccountId, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ResendTask } from '#domain/failures/resend.ts';
+import { handoverKinds, type HandoverTask } from '#domain/handovers/handover.ts';
+import type { MoveChoices } from '#domain/streaming/move/move.ts';
+import type { VerificationTask } from './verification.ts';
 
 /** Work that takes long, whichever page started it. */
 export interface Run extends RunHead, RunStatus {

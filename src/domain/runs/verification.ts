@@ -1,6 +1,6 @@
-import type { RefusalReason } from '../actions/commands/refusal';
-import type { ServerName, StreamKey } from '../base/ids';
-import type { DatedComparison } from '../cluster/verification/comparison';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DatedComparison } from '#domain/cluster/verification/comparison.ts';
 
 /** A run that verifies replicas, one stream after another. */
 export interface VerificationTask {

@@ -1,14 +1,14 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { askedIn, ruleOf } from '../../contract/contract';
-import { signInContract } from '../../contract/features/sign-in';
-import { accountId } from '../../domain/base/ids';
-import { emptyFacts } from '../../domain/cluster/facts/facts';
-import { at } from '../../testing/builders';
-import { heldSession } from '../../testing/engine/held-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { operations } from '../../testing/role-table';
-import { generateCluster } from '../../testing/scripted-server/cluster';
-import type { TopicSource } from '../session/module';
+import { askedIn, ruleOf } from '#contract/contract.ts';
+import { signInContract } from '#contract/features/sign-in.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { at } from '#testing/builders.ts';
+import { heldSession } from '#testing/engine/held-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { operations } from '#testing/role-table.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import type { TopicSource } from '#engine/session/module.ts';
 
 async function signedIn() {
   const clock = fakeClock(at(0));

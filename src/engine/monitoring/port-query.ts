@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { subjectsOverlap } from '../../domain/base/subjects';
-import { parseJson } from '../../wire/json';
-import { writeJson } from '../../wire/write-json';
+import { subjectsOverlap } from '#domain/base/subjects.ts';
+import { parseJson } from '#wire/json.ts';
+import { writeJson } from '#wire/write-json.ts';
 
 /** A `$SYS.REQ` read, as a request to a monitoring port. */
 export interface PortQuery {

@@ -1,7 +1,7 @@
-import { requestOwnUser } from '../../collect/access/own-user';
-import { summary } from '../../collect/rounds/requests';
-import type { Transport } from '../../transport/transport';
-import { jszReply } from '../../wire/jsz';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import { summary } from '#collect/rounds/requests.ts';
+import type { Transport } from '#transport/transport.ts';
+import { jszReply } from '#wire/jsz.ts';
 
 /** Whether the servers report to this user themselves, or would if it had the permissions. */
 export async function isSystemUser(transport: Transport, signal: AbortSignal): Promise<boolean> {

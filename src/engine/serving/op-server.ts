@@ -1,11 +1,11 @@
-import type { OpName, Ops } from '../../contract/contract';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { OpError } from '../../domain/session/access/errors';
-import { plainJson } from '../../lib/plain-json';
-import { err, type Result } from '../../lib/result';
-import type { FromEngine, RequestMessage } from '../protocol';
-import { describe } from '../session/fault';
-import type { SessionHolder } from '../session/session-holder';
+import type { OpName, Ops } from '#contract/contract.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import { err, type Result } from '#lib/result.ts';
+import type { FromEngine, RequestMessage } from '#engine/protocol.ts';
+import { describe } from '#engine/session/fault.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
 
 export interface OpCall {
   readonly signal: AbortSignal;

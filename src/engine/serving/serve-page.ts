@@ -1,7 +1,7 @@
-import type { FromEngine, ToEngine } from '../protocol';
-import type { Audience, SessionHolder } from '../session/session-holder';
-import { OpServer, type Dispatch } from './op-server';
-import { WatchBoard } from './watch-board';
+import type { FromEngine, ToEngine } from '#engine/protocol.ts';
+import type { Audience, SessionHolder } from '#engine/session/session-holder.ts';
+import { OpServer, type Dispatch } from './op-server.ts';
+import { WatchBoard } from './watch-board.ts';
 
 /** The engine's side of one page. */
 export interface ServedPage {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { SharedPolls } from './shared-polls';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { SharedPolls } from './shared-polls.ts';
 
 function polls() {
   const clock = fakeClock();

@@ -1,6 +1,6 @@
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { sleep } from '../../lib/waiting';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
 
 interface SharedRead<Value> {
   readonly sentAt: LocalMs;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { TopicName } from '../../contract/contract';
-import type { PatchMessage } from '../protocol';
-import type { EngineView } from '../session/engine-view';
-import { WatchBoard } from './watch-board';
+import type { TopicName } from '#contract/contract.ts';
+import type { PatchMessage } from '#engine/protocol.ts';
+import type { EngineView } from '#engine/session/engine-view.ts';
+import { WatchBoard } from './watch-board.ts';
 
 type Sizes = Partial<Record<TopicName, number>>;
 

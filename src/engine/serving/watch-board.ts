@@ -1,8 +1,8 @@
-import type { TopicName } from '../../contract/contract';
-import type { AccountId } from '../../domain/base/ids';
-import type { PatchMessage, TopicFilter } from '../protocol';
-import type { EngineView } from '../session/engine-view';
-import { TopicWatch } from './watch';
+import type { TopicName } from '#contract/contract.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { PatchMessage, TopicFilter } from '#engine/protocol.ts';
+import type { EngineView } from '#engine/session/engine-view.ts';
+import { TopicWatch } from './watch.ts';
 
 /** Maximum patches in flight, so that a frozen page does not wake up to hours of them. */
 const maxUnacknowledged = 2;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TopicWatch } from './watch';
+import { TopicWatch } from './watch.ts';
 
 const row = (value: number) => ({ value });
 

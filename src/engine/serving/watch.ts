@@ -1,6 +1,6 @@
-import type { TopicName } from '../../contract/contract';
-import type { PatchMessage, TopicFilter } from '../protocol';
-import type { TopicRows } from '../session/engine-view';
+import type { TopicName } from '#contract/contract.ts';
+import type { PatchMessage, TopicFilter } from '#engine/protocol.ts';
+import type { TopicRows } from '#engine/session/engine-view.ts';
 
 /** Maximum rows per patch. The page reads a patch in one task, which takes about 10 ms for this many streams. */
 const maxRows = 250;

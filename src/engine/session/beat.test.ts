@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { Beat } from './beat';
-import { describe as inWords, FaultReporter } from './fault';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { Beat } from './beat.ts';
+import { describe as inWords, FaultReporter } from './fault.ts';
 
 describe('the heartbeat', () => {
   it('fires every second with a sequence number', async () => {

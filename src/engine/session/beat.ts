@@ -1,5 +1,5 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 /** Interval between beats (ms). */
 const beatPeriod: DurationMs = 1000;

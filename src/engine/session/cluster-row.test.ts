@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../testing/builders';
-import { modelOf } from '../../testing/replay';
-import { clusterRow } from './cluster-row';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { clusterRow } from './cluster-row.ts';
 
 it('a standalone server is shown under its own name, and its URL is unchanged', () => {
   const model = modelOf(aCluster().withServers('hub').poll(0), 100);

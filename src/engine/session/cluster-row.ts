@@ -1,8 +1,8 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { AccountId } from '../../domain/base/ids';
-import type { ProblemCount } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { deploymentName, deploymentServers, serversOfLargestDomain } from '../../domain/cluster/model/deployment-name';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { deploymentName, deploymentServers, serversOfLargestDomain } from '#domain/cluster/model/deployment-name.ts';
 
 /** The row of the `cluster` topic. Returns `known` if only the time has changed. */
 export function clusterRow(

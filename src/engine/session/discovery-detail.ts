@@ -1,5 +1,5 @@
-import type { Collector } from '../../collect/collector';
-import type { ConnectProblem } from '../../domain/session/access/errors';
+import type { Collector } from '#collect/collector.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
 
 /** What was denied or unreadable when no server could be discovered. */
 export function detailOf(problem: ConnectProblem['code'], { missing, unread }: Collector): string | null {

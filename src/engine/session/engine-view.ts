@@ -1,9 +1,9 @@
-import type { TopicName, Topics } from '../../contract/contract';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { ProblemCount } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { TopicFilter } from '../protocol';
-import type { TopicSource } from './module';
+import type { TopicName, Topics } from '#contract/contract.ts';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { TopicFilter } from '#engine/protocol.ts';
+import type { TopicSource } from './module.ts';
 
 export type TopicRows<Row = unknown> = ReadonlyMap<string, Row>;
 

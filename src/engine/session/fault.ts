@@ -1,4 +1,4 @@
-import type { LocalMs } from '../../domain/base/time';
+import type { LocalMs } from '#domain/base/time.ts';
 
 /**
  * Minimum milliseconds between fault reports to the page. A throw in a short timer repeats hundreds of times a second.

@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { heldSession, recordingPage } from '../../testing/engine/held-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { addStream, generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { heldSession, recordingPage } from '#testing/engine/held-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { addStream, generateCluster, nodeOf } from '#testing/scripted-server/cluster.ts';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const names = (count: number) => Array.from({ length: count }, (_, index) => `device-${index}`);

@@ -1,5 +1,5 @@
-import type { StreamName } from '../../domain/base/ids';
-import type { BlockKey, Inventory, RememberedStream } from '../../domain/cluster/inventory/inventory';
+import type { StreamName } from '#domain/base/ids.ts';
+import type { BlockKey, Inventory, RememberedStream } from '#domain/cluster/inventory/inventory.ts';
 
 type MergedBlock = ReadonlyMap<StreamName, RememberedStream>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { ModelHost } from './model-host';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { ModelHost } from './model-host.ts';
 
 /** How long after an observation the next model comes, when the one before took `work` ms. */
 async function delayAfter(work: number, urgent: boolean) {

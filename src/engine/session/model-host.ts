@@ -1,14 +1,14 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { ServerName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { advanceModel, initialModelState, type ModelState } from '../../domain/cluster/assembly/model-state';
-import { emptyFacts, emptyServer, type ClusterFacts } from '../../domain/cluster/facts/facts';
-import { observe } from '../../domain/cluster/facts/observe';
-import { emptyInventory, type Inventory } from '../../domain/cluster/inventory/inventory';
-import { noAssessment, type Assessment } from '../../domain/cluster/model/assessment';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { Observation } from '../../domain/replies/observation';
-import { mergeInventories } from './merge-inventories';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { advanceModel, initialModelState, type ModelState } from '#domain/cluster/assembly/model-state.ts';
+import { emptyFacts, emptyServer, type ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import { emptyInventory, type Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { noAssessment, type Assessment } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { mergeInventories } from './merge-inventories.ts';
 
 /** Observations that arrive within this window are assembled together (ms). */
 const batch: DurationMs = 100;

@@ -1,24 +1,24 @@
-import type { Collector } from '../../collect/collector';
-import type { IntakeRecording } from '../../collect/intake/recording';
-import type { TopicName, Topics } from '../../contract/contract';
-import type { QueryingPage } from '../../domain/account/querying-page';
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { ProblemCount } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterFacts } from '../../domain/cluster/facts/facts';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { Observation } from '../../domain/replies/observation';
-import type { Identity } from '../../domain/session/access/identity';
-import { isReadOnlyUser } from '../../domain/session/access/rights';
-import type { TopicFilter } from '../protocol';
-import type { OpHandlers } from '../serving/op-server';
-import type { WatchedTopic } from '../serving/watch-board';
-import type { ClusterStorage } from '../storage/cluster-storage';
-import type { ClusterDocuments } from '../storage/document-store';
-import type { TopicRows } from './engine-view';
-import type { ModelHost } from './model-host';
-import type { SessionDeps } from './session-deps';
+import type { Collector } from '#collect/collector.ts';
+import type { IntakeRecording } from '#collect/intake/recording.ts';
+import type { TopicName, Topics } from '#contract/contract.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import { isReadOnlyUser } from '#domain/session/access/rights.ts';
+import type { TopicFilter } from '#engine/protocol.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import type { ClusterStorage } from '#engine/storage/cluster-storage.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import type { TopicRows } from './engine-view.ts';
+import type { ModelHost } from './model-host.ts';
+import type { SessionDeps } from './session-deps.ts';
 
 /** One feature of the engine. A session creates its modules once it has signed in. */
 export interface EngineModule extends TopicSource {

@@ -1,8 +1,8 @@
-import type { Tenancy } from '../../collect/access/tenancy';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { Transport } from '../../transport/transport';
-import type { EngineDeps } from '../deps';
-import type { EngineView } from './engine-view';
+import type { Tenancy } from '#collect/access/tenancy.ts';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import type { EngineView } from './engine-view.ts';
 
 export interface SessionDeps {
   readonly engine: EngineDeps;

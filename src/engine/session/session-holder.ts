@@ -1,19 +1,19 @@
-import type { ConnectRequest, InstallationSettings } from '../../contract/features/sign-in';
-import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
-import type { Identity } from '../../domain/session/access/identity';
-import { defaultPollLimits } from '../../domain/session/installation/poll-limits';
-import { err, type Result } from '../../lib/result';
-import type { EngineDeps } from '../deps';
-import type { EngineStatus, FromEngine } from '../protocol';
-import { SharedPolls } from '../serving/shared-polls';
-import type { WatchBoard } from '../serving/watch-board';
-import { AuditBacklog } from '../storage/audit-backlog';
-import { forTenant } from '../tenant/tenant-session';
-import { Beat } from './beat';
-import { EngineSession } from './engine-session';
-import type { EngineView } from './engine-view';
-import { FaultReporter } from './fault';
-import type { SessionDeps } from './session-deps';
+import type { ConnectRequest, InstallationSettings } from '#contract/features/sign-in.ts';
+import type { ConnectProblem, OpError } from '#domain/session/access/errors.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import { defaultPollLimits } from '#domain/session/installation/poll-limits.ts';
+import { err, type Result } from '#lib/result.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import type { EngineStatus, FromEngine } from '#engine/protocol.ts';
+import { SharedPolls } from '#engine/serving/shared-polls.ts';
+import type { WatchBoard } from '#engine/serving/watch-board.ts';
+import { AuditBacklog } from '#engine/storage/audit-backlog.ts';
+import { forTenant } from '#engine/tenant/tenant-session.ts';
+import { Beat } from './beat.ts';
+import { EngineSession } from './engine-session.ts';
+import type { EngineView } from './engine-view.ts';
+import { FaultReporter } from './fault.ts';
+import type { SessionDeps } from './session-deps.ts';
 
 /** The status while signed out. */
 export const idleStatus: EngineStatus = {

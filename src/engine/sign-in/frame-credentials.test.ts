@@ -1,12 +1,12 @@
 import { encodeUser } from '@nats-io/jwt';
 import { createAccount, createUser } from '@nats-io/nkeys';
 import { beforeEach, expect, it } from 'vitest';
-import type { Credentials } from '../../domain/session/access/credentials';
-import { err, ok } from '../../lib/result';
-import { FakeLinkClock } from '../../testing/fakes/fake-link';
-import type { Transport } from '../../transport/transport';
-import type { EngineSession } from '../session/engine-session';
-import { FrameCredentials } from './frame-credentials';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { err, ok } from '#lib/result.ts';
+import { FakeLinkClock } from '#testing/fakes/fake-link.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { EngineSession } from '#engine/session/engine-session.ts';
+import { FrameCredentials } from './frame-credentials.ts';
 
 const clock = new FakeLinkClock();
 const { signal } = new AbortController();

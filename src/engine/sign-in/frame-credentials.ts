@@ -1,13 +1,13 @@
-import { requestOwnUser } from '../../collect/access/own-user';
-import type { Credentials } from '../../domain/session/access/credentials';
-import type { OpError } from '../../domain/session/access/errors';
-import { userKeyOf } from '../../domain/session/access/user-keys';
-import { err, ok, type Result } from '../../lib/result';
-import type { ConnectOptions, Transport } from '../../transport/transport';
-import { createUserKey, type UserKey } from '../../transport/user-key';
-import type { EngineDeps } from '../deps';
-import { notAvailable } from '../serving/op-server';
-import type { EngineSession } from '../session/engine-session';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { userKeyOf } from '#domain/session/access/user-keys.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ConnectOptions, Transport } from '#transport/transport.ts';
+import { createUserKey, type UserKey } from '#transport/user-key.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { notAvailable } from '#engine/serving/op-server.ts';
+import type { EngineSession } from '#engine/session/engine-session.ts';
 
 /** The connections of one sign-in, and the newest credentials for them. */
 interface SignIn {

@@ -1,4 +1,4 @@
-import { readTable, writeTable } from '../storage/indexed-db';
+import { readTable, writeTable } from '#engine/storage/indexed-db.ts';
 
 /** Stores the keys that seal credentials, one per page. This origin can use them, but they cannot be exported. */
 export interface KeyStore {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import { memoryKeyStore } from '../../testing/fakes/memory-key-store';
-import { seal, unseal } from './seal';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import { memoryKeyStore } from '#testing/fakes/memory-key-store.ts';
+import { seal, unseal } from './seal.ts';
 
 it('credentials that are sealed twice at once can both be unsealed', async () => {
   const keys = memoryKeyStore();

@@ -1,7 +1,7 @@
-import type { ConnectRequest, SealedCredentials } from '../../contract/features/sign-in';
-import { isRecord } from '../../lib/is-record';
-import { Serial } from '../../lib/serial';
-import type { KeyStore } from './key-store';
+import type { ConnectRequest, SealedCredentials } from '#contract/features/sign-in.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { Serial } from '#lib/serial.ts';
+import type { KeyStore } from './key-store.ts';
 
 const algorithm = 'AES-GCM';
 /** Bytes. The IV is random for each seal, so it is never reused with a key. */

@@ -1,10 +1,10 @@
-import { randomId } from '../../lib/random-id';
-import { err, ok } from '../../lib/result';
-import { notAvailable, type OpHandlers } from '../serving/op-server';
-import type { SessionHolder } from '../session/session-holder';
-import { withStorageTimeout } from '../storage/storage-timeout';
-import type { FrameCredentials } from './frame-credentials';
-import { seal, unseal } from './seal';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok } from '#lib/result.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
+import { withStorageTimeout } from '#engine/storage/storage-timeout.ts';
+import type { FrameCredentials } from './frame-credentials.ts';
+import { seal, unseal } from './seal.ts';
 
 /** The operations that start, change and end the session. Only for a page that has an engine to itself. */
 export function signInOps(holder: SessionHolder, frame: FrameCredentials): Partial<OpHandlers> {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { at } from '../../testing/builders';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { AuditBacklog } from './audit-backlog';
-import { memoryAuditStore } from './audit-store';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { at } from '#testing/builders.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { AuditBacklog } from './audit-backlog.ts';
+import { memoryAuditStore } from './audit-store.ts';
 
 const entry = (id: string, change: Partial<AuditEntry> = {}): AuditEntry => ({
   id,

@@ -1,9 +1,9 @@
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import { sleep } from '../../lib/waiting';
-import type { AuditStore } from './audit-store';
-import { withStorageTimeout } from './storage-timeout';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { AuditStore } from './audit-store.ts';
+import { withStorageTimeout } from './storage-timeout.ts';
 
 /** Delay before retrying after the store failed (ms). */
 const retryAfter: DurationMs = 10_000;

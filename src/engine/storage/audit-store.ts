@@ -1,6 +1,6 @@
-import { auditIdsToEvict, type AuditEntry } from '../../domain/actions/audit/entry';
-import { isRecord } from '../../lib/is-record';
-import { readRange, writeTable } from './indexed-db';
+import { auditIdsToEvict, type AuditEntry } from '#domain/actions/audit/entry.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { readRange, writeTable } from './indexed-db.ts';
 
 /** Persists a cluster's audit log beyond the page's lifetime. */
 export interface AuditStore {

@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { domainName } from '../../domain/base/ids';
-import type { ConnectionState } from '../../domain/replies/observation';
-import { aCluster, at, live, type TestCluster } from '../../testing/builders';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { Replay } from '../../testing/replay';
-import { Audit } from '../modules/audit/audit';
-import { memoryAuditStore } from './audit-store';
-import { ClusterStorage, type StorageUser } from './cluster-storage';
-import { memoryDocumentStore } from './document-store';
-import { memoryInventoryStore } from './inventory-store';
-import { memoryKnownClusterStore } from './known-cluster-store';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { Replay } from '#testing/replay.ts';
+import { Audit } from '#engine/modules/audit/audit.ts';
+import { memoryAuditStore } from './audit-store.ts';
+import { ClusterStorage, type StorageUser } from './cluster-storage.ts';
+import { memoryDocumentStore } from './document-store.ts';
+import { memoryInventoryStore } from './inventory-store.ts';
+import { memoryKnownClusterStore } from './known-cluster-store.ts';
 
 const names = ['n1', 'n2', 'n3'];
 const cluster = aCluster()

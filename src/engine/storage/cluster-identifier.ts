@@ -1,25 +1,25 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { RecognitionRequest } from '../../domain/cluster/diagnosis/incident';
-import { streamsIn, type Inventory, type RememberedStream } from '../../domain/cluster/inventory/inventory';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { RecognitionRequest } from '#domain/cluster/diagnosis/incident.ts';
+import { streamsIn, type Inventory, type RememberedStream } from '#domain/cluster/inventory/inventory.ts';
 import {
   fingerprintOf,
   type ClusterFingerprint,
   type ConnectionEpoch,
-} from '../../domain/cluster/known-clusters/fingerprint';
+} from '#domain/cluster/known-clusters/fingerprint.ts';
 import {
   identifyCluster,
   identifyLabelled,
   type ClusterIdentification,
-} from '../../domain/cluster/known-clusters/identify-cluster';
+} from '#domain/cluster/known-clusters/identify-cluster.ts';
 import {
   newKnownCluster,
   updateKnownCluster,
   type KnownCluster,
-} from '../../domain/cluster/known-clusters/known-cluster';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { EngineDeps } from '../deps';
-import type { InventoryStore } from './inventory-store';
-import { withStorageTimeout } from './storage-timeout';
+} from '#domain/cluster/known-clusters/known-cluster.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import type { InventoryStore } from './inventory-store.ts';
+import { withStorageTimeout } from './storage-timeout.ts';
 
 /** Delay before trying again after the database failed, or after nothing was recognised (ms). */
 const retryAfter: DurationMs = 10_000;

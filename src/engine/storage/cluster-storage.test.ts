@@ -1,16 +1,16 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { describe, expect, test } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { err } from '../../lib/result';
-import { cleanUpAfterEach } from '../../testing/clean-up';
-import { only, startTestPage, type TestPage } from '../../testing/engine/test-page';
-import { addStream, generateCluster, restart, type ScriptedCluster } from '../../testing/scripted-server/cluster';
-import { startScriptedServer, type ScriptedServer } from '../../testing/scripted-server/scripted-server';
-import { connectTransport } from '../../transport/connect';
-import type { EngineDeps } from '../deps';
-import { memoryAuditStore } from './audit-store';
-import { memoryInventoryStore } from './inventory-store';
-import { memoryKnownClusterStore } from './known-cluster-store';
+import { createCommands } from '#commands/create-commands.ts';
+import { err } from '#lib/result.ts';
+import { cleanUpAfterEach } from '#testing/clean-up.ts';
+import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { addStream, generateCluster, restart, type ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { startScriptedServer, type ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { connectTransport } from '#transport/connect.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { memoryAuditStore } from './audit-store.ts';
+import { memoryInventoryStore } from './inventory-store.ts';
+import { memoryKnownClusterStore } from './known-cluster-store.ts';
 
 // These tests mostly wait for real polls, so those of a group run side by side.
 const it = test.concurrent;

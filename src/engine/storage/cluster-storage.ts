@@ -1,17 +1,17 @@
-import type { LocalMs } from '../../domain/base/time';
-import type { RecognitionRequest } from '../../domain/cluster/diagnosis/incident';
-import type { Inventory } from '../../domain/cluster/inventory/inventory';
-import { fingerprintOf } from '../../domain/cluster/known-clusters/fingerprint';
-import type { KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import { inheritLegacyInventory } from '../../domain/cluster/known-clusters/legacy-inventory';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { Observation } from '../../domain/replies/observation';
-import type { EngineDeps } from '../deps';
-import { ClusterIdentifier, type Stranger } from './cluster-identifier';
-import type { ClusterDocuments } from './document-store';
-import type { HistoryKeeper } from './history-store';
-import { InventorySaver } from './inventory-saver';
-import { withStorageTimeout } from './storage-timeout';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { RecognitionRequest } from '#domain/cluster/diagnosis/incident.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { fingerprintOf } from '#domain/cluster/known-clusters/fingerprint.ts';
+import type { KnownCluster } from '#domain/cluster/known-clusters/known-cluster.ts';
+import { inheritLegacyInventory } from '#domain/cluster/known-clusters/legacy-inventory.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { ClusterIdentifier, type Stranger } from './cluster-identifier.ts';
+import type { ClusterDocuments } from './document-store.ts';
+import type { HistoryKeeper } from './history-store.ts';
+import { InventorySaver } from './inventory-saver.ts';
+import { withStorageTimeout } from './storage-timeout.ts';
 
 export interface ClusterStorageDeps {
   readonly engine: Pick<EngineDeps, 'clock' | 'isLabelled' | 'clusters' | 'inventory' | 'documents'>;

@@ -1,4 +1,4 @@
-import { readTable, writeTable } from './indexed-db';
+import { readTable, writeTable } from './indexed-db.ts';
 
 /** A kind of document. Increment `version` when its format changes; other versions are then left alone. */
 export interface DocumentKind {

@@ -1,5 +1,5 @@
-import type { LocalMs } from '../../domain/base/time';
-import type { SessionHistory } from '../modules/history/module';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { SessionHistory } from '#engine/modules/history/module.ts';
 
 /** Keeps the history of each cluster across restarts. It reports its own failures, since a session can do without it. */
 export interface HistoryStore {

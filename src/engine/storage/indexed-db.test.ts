@@ -23,7 +23,7 @@ beforeEach(async () => {
     },
   });
   vi.resetModules();
-  ({ openDatabase } = await import('./indexed-db'));
+  ({ openDatabase } = await import('./indexed-db.ts'));
 });
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
+import { accountId, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
 import {
   blockKey,
   emptyInventory,
   type Inventory,
   type RememberedStream,
-} from '../../domain/cluster/inventory/inventory';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { mergeInventories } from '../session/merge-inventories';
-import { InventorySaver } from './inventory-saver';
-import { memoryInventoryStore } from './inventory-store';
+} from '#domain/cluster/inventory/inventory.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { mergeInventories } from '#engine/session/merge-inventories.ts';
+import { InventorySaver } from './inventory-saver.ts';
+import { memoryInventoryStore } from './inventory-store.ts';
 
 const domain = domainName('');
 

@@ -1,7 +1,7 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { BlockKey, Inventory } from '../../domain/cluster/inventory/inventory';
-import type { InventoryStore } from './inventory-store';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { BlockKey, Inventory } from '#domain/cluster/inventory/inventory.ts';
+import type { InventoryStore } from './inventory-store.ts';
 
 /** Changes are batched for this long (ms). */
 const debounce: DurationMs = 2000;

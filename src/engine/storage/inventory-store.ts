@@ -1,7 +1,7 @@
-import type { StreamName } from '../../domain/base/ids';
-import type { BlockKey, Inventory, RememberedStream } from '../../domain/cluster/inventory/inventory';
-import { isRecord } from '../../lib/is-record';
-import { keysFrom, readRange, writeTable } from './indexed-db';
+import type { StreamName } from '#domain/base/ids.ts';
+import type { BlockKey, Inventory, RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { keysFrom, readRange, writeTable } from './indexed-db.ts';
 
 type StoredBlock = ReadonlyMap<StreamName, RememberedStream>;
 

@@ -1,7 +1,7 @@
-import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import { isRecord } from '../../lib/is-record';
-import { keysFrom, writeTable } from './indexed-db';
-import { inventoryRange } from './inventory-store';
+import { clustersToEvict, type KnownCluster } from '#domain/cluster/known-clusters/known-cluster.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { keysFrom, writeTable } from './indexed-db.ts';
+import { inventoryRange } from './inventory-store.ts';
 
 /** Stores the clusters that this browser has seen, shared by all its pages. */
 export interface KnownClusterStore {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { serverId } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { memoryKnownClusterStore } from './known-cluster-store';
-import { ScopedClusters } from './scoped-clusters';
+import { serverId } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { memoryKnownClusterStore } from './known-cluster-store.ts';
+import { ScopedClusters } from './scoped-clusters.ts';
 
 const fresh = { store: '~N1', clusters: [], runs: [serverId('N1')], seenAt: localMs(1), inherited: false };
 

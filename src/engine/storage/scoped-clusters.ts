@@ -1,5 +1,5 @@
-import { latestCluster, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import type { KnownClusterStore } from './known-cluster-store';
+import { latestCluster, type KnownCluster } from '#domain/cluster/known-clusters/known-cluster.ts';
+import type { KnownClusterStore } from './known-cluster-store.ts';
 
 /** Who looks at a cluster. */
 export interface ClusterViewer {

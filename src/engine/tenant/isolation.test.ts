@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Collector } from '../../collect/collector';
-import type { TopicName } from '../../contract/contract';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
+import { Collector } from '#collect/collector.ts';
+import type { TopicName } from '#contract/contract.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
 import {
   accountId,
   consumerKey,
@@ -11,15 +11,15 @@ import {
   domainName,
   streamKey,
   streamName,
-} from '../../domain/base/ids';
-import type { Loss } from '../../domain/cluster/losses/loss';
-import { trendKinds, type TrendKind } from '../../domain/cluster/trends/trend';
-import { ok } from '../../lib/result';
-import { at, live } from '../../testing/builders';
-import { encodedText, heldSession, recordingPage } from '../../testing/engine/held-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { fc, test, tries } from '../../testing/property';
-import { generateCluster } from '../../testing/scripted-server/cluster';
+} from '#domain/base/ids.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import { trendKinds, type TrendKind } from '#domain/cluster/trends/trend.ts';
+import { ok } from '#lib/result.ts';
+import { at, live } from '#testing/builders.ts';
+import { encodedText, heldSession, recordingPage } from '#testing/engine/held-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
 import {
   marker,
   neighbourHistory,
@@ -33,10 +33,10 @@ import {
   type AccountsHistory,
   type World,
   type WorldPoll,
-} from '../../testing/tenant-worlds';
-import { ActivityModule } from '../modules/activity/module';
-import type { TopicFilter } from '../protocol';
-import { tenantOf } from './tenants';
+} from '#testing/tenant-worlds.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import type { TopicFilter } from '#engine/protocol.ts';
+import { tenantOf } from './tenants.ts';
 
 /*
  * The whole engine from the observations to the encoded messages. Only the collector is replaced, by polls at fixed

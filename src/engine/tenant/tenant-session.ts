@@ -1,12 +1,12 @@
-import { findTenancy } from '../../collect/access/find-tenancy';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { localJetStream } from '../../domain/session/access/jetstream-address';
-import { ok, type Result } from '../../lib/result';
-import type { SessionDeps } from '../session/session-deps';
-import { memoryAuditStore } from '../storage/audit-store';
-import { memoryDocumentStore } from '../storage/document-store';
-import { memoryInventoryStore } from '../storage/inventory-store';
-import { memoryKnownClusterStore } from '../storage/known-cluster-store';
+import { findTenancy } from '#collect/access/find-tenancy.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import { localJetStream } from '#domain/session/access/jetstream-address.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { SessionDeps } from '#engine/session/session-deps.ts';
+import { memoryAuditStore } from '#engine/storage/audit-store.ts';
+import { memoryDocumentStore } from '#engine/storage/document-store.ts';
+import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
 
 /**
  * Makes the session a tenant's, unless its user sees the whole cluster. In a frame it then stores nothing and reads

@@ -1,6 +1,6 @@
-import type { AccountId } from '../../domain/base/ids';
-import { isReadOnlyUser } from '../../domain/session/access/rights';
-import type { EngineStatus } from '../protocol';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isReadOnlyUser } from '#domain/session/access/rights.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
 
 /** Whether the service reaches the cluster and can change it, without how, and without its traffic for others. */
 export function tenantStatus(status: EngineStatus, account: AccountId): EngineStatus {

@@ -1,15 +1,15 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { AccountId } from '../../domain/base/ids';
-import { assemble } from '../../domain/cluster/assembly/assemble';
-import { emptyFacts } from '../../domain/cluster/facts/facts';
-import { tenantFacts } from '../../domain/cluster/facts/tenant-facts';
-import { tenantInventory } from '../../domain/cluster/inventory/tenant-inventory';
-import { assessmentForTenants } from '../../domain/cluster/model/assessment';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { clusterRow } from '../session/cluster-row';
-import { problemsIn, viewOf, type EngineView } from '../session/engine-view';
-import type { ModelHost } from '../session/model-host';
-import type { Modules, TopicSource } from '../session/module';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { tenantFacts } from '#domain/cluster/facts/tenant-facts.ts';
+import { tenantInventory } from '#domain/cluster/inventory/tenant-inventory.ts';
+import { assessmentForTenants } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { clusterRow } from '#engine/session/cluster-row.ts';
+import { problemsIn, viewOf, type EngineView } from '#engine/session/engine-view.ts';
+import type { ModelHost } from '#engine/session/model-host.ts';
+import type { Modules, TopicSource } from '#engine/session/module.ts';
 
 /** Makes the view of one account from each view of the whole cluster, by assembling a model of that account's facts. */
 export class TenantView {

@@ -1,15 +1,15 @@
-import { contract } from '../../contract/contract';
-import { streamPlace, type AccountId } from '../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { EngineStatus, FromEngine } from '../protocol';
-import type { PageSource } from '../serving/serve-page';
-import { SharedPolls } from '../serving/shared-polls';
-import type { WatchedTopic } from '../serving/watch-board';
-import type { EngineView } from '../session/engine-view';
-import { showTo, type Audience, type SessionHolder } from '../session/session-holder';
-import { tenantStatus } from './tenant-status';
-import { TenantView } from './tenant-view';
+import { contract } from '#contract/contract.ts';
+import { streamPlace, type AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { EngineStatus, FromEngine } from '#engine/protocol.ts';
+import type { PageSource } from '#engine/serving/serve-page.ts';
+import { SharedPolls } from '#engine/serving/shared-polls.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import type { EngineView } from '#engine/session/engine-view.ts';
+import { showTo, type Audience, type SessionHolder } from '#engine/session/session-holder.ts';
+import { tenantStatus } from './tenant-status.ts';
+import { TenantView } from './tenant-view.ts';
 
 /** An account's model outlives its last page by this long, so that findings survive a reload or a short absence (ms). */
 export const tenantLinger: DurationMs = 10 * 60_000;

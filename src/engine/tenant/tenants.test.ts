@@ -1,13 +1,13 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { maxEntries } from '../../domain/actions/audit/activity';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { encodedText, heldSession, recordingPage } from '../../testing/engine/held-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { electStreamLeader } from '../../testing/scripted-server/answer';
-import { addStream, generateCluster, nodeOf, streamId } from '../../testing/scripted-server/cluster';
-import { ActivityModule } from '../modules/activity/module';
-import { tenantLinger } from './tenant';
-import { maxTenants, tenantOf } from './tenants';
+import { maxEntries } from '#domain/actions/audit/activity.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { encodedText, heldSession, recordingPage } from '#testing/engine/held-session.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { electStreamLeader } from '#testing/scripted-server/answer.ts';
+import { addStream, generateCluster, nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { tenantLinger } from './tenant.ts';
+import { maxTenants, tenantOf } from './tenants.ts';
 
 const keyOf = (account: string, name: string) => streamKey(domainName(''), accountId(account), streamName(name));
 

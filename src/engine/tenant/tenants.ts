@@ -1,6 +1,6 @@
-import type { AccountId } from '../../domain/base/ids';
-import type { SessionHolder } from '../session/session-holder';
-import { Tenant } from './tenant';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
+import { Tenant } from './tenant.ts';
 
 /** Accounts of one cluster that may have a model of their own at the same time. */
 export const maxTenants = 200;

@@ -1,9 +1,9 @@
-import type { AccountReachability } from '../../domain/session/access/account-route';
-import { useAccountAccess, useAccountCalls } from '../../state/account/use-access';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { nameInWidth } from '../../widgets/text-width';
-import { AccountSignIn } from './account-sign-in';
+import type { AccountReachability } from '#domain/session/access/account-route.ts';
+import { useAccountAccess, useAccountCalls } from '#state/account/use-access.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
+import { AccountSignIn } from './account-sign-in.tsx';
 
 /** Adds, replaces and closes an account's own connection. */
 export function AccountActions({ reach: { id, name, own } }: { readonly reach: AccountReachability }) {

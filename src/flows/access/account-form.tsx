@@ -1,18 +1,18 @@
 import { useEffect, useRef, useState, type SubmitEvent } from 'react';
-import type { AccountSignIn } from '../../domain/session/access/identity';
-import { useEngine } from '../../state/engine/engine-context';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { Select, TextArea, TextField } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import type { AccountSignIn } from '#domain/session/access/identity.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Select, TextArea, TextField } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 import {
   credentialKinds,
   credentialsOf,
   emptyCredentialFields,
   extractUrlCredentials,
-} from '../../widgets/credentials/credential-fields';
-import { CredentialInputs } from '../../widgets/credentials/credential-inputs';
+} from '#widgets/credentials/credential-fields.ts';
+import { CredentialInputs } from '#widgets/credentials/credential-inputs.tsx';
 
 export type EnteredSignIn = Omit<AccountSignIn, 'account'>;
 

@@ -1,20 +1,20 @@
 import { useRef, useState, type ReactNode } from 'react';
-import { asks } from '../../contract/contract';
-import type { AccountId } from '../../domain/base/ids';
-import { isDefaultAccount, routeOf } from '../../domain/session/access/account-route';
-import { useAccountAccess, useAccountCalls } from '../../state/account/use-access';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useLevel } from '../../state/sign-in/use-level';
-import { useLack } from '../../state/sign-in/use-person';
-import { useTenant } from '../../state/sign-in/use-tenant';
-import { useClusterKey } from '../../state/use-page-search';
-import { fullName } from '../../text/name-label';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { nameInWidth } from '../../widgets/text-width';
-import { AccountForm, type EnteredSignIn } from './account-form';
-import { describeSignInError } from './sign-in-error';
+import { asks } from '#contract/contract.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isDefaultAccount, routeOf } from '#domain/session/access/account-route.ts';
+import { useAccountAccess, useAccountCalls } from '#state/account/use-access.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { useLack } from '#state/sign-in/use-person.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
+import { AccountForm, type EnteredSignIn } from './account-form.tsx';
+import { describeSignInError } from './sign-in-error.ts';
 
 interface AccountSignInProps {
   readonly account: AccountId;

@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { literal } from '../../text/literal';
-import { fullName } from '../../text/name-label';
-import { Select } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { AccountSignIn } from './account-sign-in';
+import type { AccountId } from '#domain/base/ids.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { literal } from '#text/literal.ts';
+import { fullName } from '#text/name-label.ts';
+import { Select } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountSignIn } from './account-sign-in.tsx';
 
 interface MissingAccessProps {
   /** May repeat an account. */

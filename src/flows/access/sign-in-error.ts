@@ -1,8 +1,8 @@
-import type { Credentials } from '../../domain/session/access/credentials';
-import type { OpError } from '../../domain/session/access/errors';
-import { literal } from '../../text/literal';
-import type { Translate } from '../../ui/translate';
-import { describeServiceRefusal } from '../../widgets/service-refusal';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeServiceRefusal } from '#widgets/service-refusal.ts';
 
 /** Why a sign-in to an account failed. */
 export function describeSignInError(t: Translate, error: OpError, kind: Credentials['kind']): string {

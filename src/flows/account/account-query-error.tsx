@@ -1,17 +1,17 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { AccountId } from '../../domain/base/ids';
-import type { OpError } from '../../domain/session/access/errors';
-import { noLeader } from '../../state/account/use-account-query';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatBytes } from '../../text/format';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
-import { AccountSignIn } from '../access/account-sign-in';
-import { isAccessFailure } from '../blocked';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { noLeader } from '#state/account/use-account-query.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { describeOverBudget, describeServiceRefusal } from '#widgets/service-refusal.ts';
+import { AccountSignIn } from '#flows/access/account-sign-in.tsx';
+import { isAccessFailure } from '#flows/blocked.ts';
 
 interface AccountQueryErrorNoticeProps {
   readonly problem: AccountQueryFailure | OpError;

@@ -1,13 +1,13 @@
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { streamUpdateOf } from '../../domain/actions/commands/stream-update-of';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import { withRealSettings } from '../../domain/config/stream/temporary';
-import { useAccountQueryWithLast } from '../../state/account/use-account-query';
-import { Dialog } from '../../ui/dialog';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { CommandDialog } from '../command-dialog';
-import { AccountQueryErrorNotice } from './account-query-error';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { streamUpdateOf } from '#domain/actions/commands/stream-update-of.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { withRealSettings } from '#domain/config/stream/temporary.ts';
+import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
+import { Dialog } from '#ui/dialog.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { CommandDialog } from '#flows/command-dialog.tsx';
+import { AccountQueryErrorNotice } from './account-query-error.tsx';
 
 interface StreamDialogProps {
   readonly stream: StreamKey;

@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
-import type { HostQuestion } from '../../state/frame';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { GuardedButton } from '../guard/guarded-button';
-import { describeQueryFailure } from './failure-text';
-import { useTypedName } from '../use-typed-name';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import type { HostQuestion } from '#state/frame.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { describeQueryFailure } from './failure-text.ts';
+import { useTypedName } from '#flows/use-typed-name.tsx';
 
 export interface ConfirmDialogProps {
   readonly title: string;

@@ -1,10 +1,10 @@
-import type { AccountId } from '../../domain/base/ids';
-import type { OwnConnectionState } from '../../state/account/use-access';
-import { useTenant } from '../../state/sign-in/use-tenant';
-import { literal } from '../../text/literal';
-import { AccountSignIn } from '../access/account-sign-in';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { OwnConnectionState } from '#state/account/use-access.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { literal } from '#text/literal.ts';
+import { AccountSignIn } from '#flows/access/account-sign-in.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 export interface ConnectionNoticeProps {
   readonly account: AccountId;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { englishTranslator } from '../../testing/messages';
-import { describeQueryFailure } from './failure-text';
+import { englishTranslator } from '#testing/messages.ts';
+import { describeQueryFailure } from './failure-text.ts';
 
 const t = await englishTranslator();
 

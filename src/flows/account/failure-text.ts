@@ -1,11 +1,11 @@
-import { maxBackupBytes, type BackupFault } from '../../domain/backups/backup';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { OpError } from '../../domain/session/access/errors';
-import { formatBytes } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
+import { maxBackupBytes, type BackupFault } from '#domain/backups/backup.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeOverBudget, describeServiceRefusal } from '#widgets/service-refusal.ts';
 
 /** Error codes that get a plain explanation in addition to the server's message. */
 const explainedErrorCodes = [

@@ -1,10 +1,10 @@
-import { streamPlace } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 export function ConsumerLinks({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();

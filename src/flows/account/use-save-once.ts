@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { DownloadLink, FinishedFile } from '../../domain/base/files';
-import { askService, canFollowLinks } from '../../state/service/service-request';
-import { saveFile, saveFromLink } from '../../ui/save-file';
+import type { DownloadLink, FinishedFile } from '#domain/base/files.ts';
+import { askService, canFollowLinks } from '#state/service/service-request.ts';
+import { saveFile, saveFromLink } from '#ui/save-file.ts';
 
 /** Whether each file could be saved, so that returning to a screen does not save it again. */
 const attempts = new WeakMap<FinishedFile, Promise<boolean>>();

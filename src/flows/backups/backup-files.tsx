@@ -1,10 +1,10 @@
 import { useId, useState, type DragEvent } from 'react';
-import { maxBackupBytes, type BackupFault, type ChosenFile } from '../../domain/backups/backup';
-import { formatBytes } from '../../text/format';
-import { formatList, formatNumber } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { droppedFiles, namedFiles } from '../../ui/dropped-files';
-import { useTranslation } from '../../ui/translate';
+import { maxBackupBytes, type BackupFault, type ChosenFile } from '#domain/backups/backup.ts';
+import { formatBytes } from '#text/format.ts';
+import { formatList, formatNumber } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { droppedFiles, namedFiles } from '#ui/dropped-files.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Maximum files in a dropped folder. Enough for the backups of an account with a few thousand streams. */
 const maxFiles = 20_000;

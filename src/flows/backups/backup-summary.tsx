@@ -1,11 +1,11 @@
-import type { BackupFacts } from '../../domain/backups/backup';
-import { formatBytes, formatCount } from '../../text/format';
-import { formatExact, formatList, formatNumber, joinFacts } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { KeyValues } from '../../ui/key-values';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
+import type { BackupFacts } from '#domain/backups/backup.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { formatExact, formatList, formatNumber, joinFacts } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 /** Maximum subjects listed; the rest are counted. */
 const maxSubjectsShown = 8;

@@ -1,19 +1,19 @@
 import { useRef, useState } from 'react';
-import type { BackupFacts, BackupFault, BackupFolder, ChosenFile, RestoreArgs } from '../../domain/backups/backup';
-import { isBackupOf, type RestoreCommand } from '../../domain/backups/restore-draft';
-import type { AccountId, DomainName } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { literal } from '../../text/literal';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { Select } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { describeBackupFault } from '../account/failure-text';
-import { BackupFiles } from './backup-files';
-import { RestoreForm } from './restore-form';
+import type { BackupFacts, BackupFault, BackupFolder, ChosenFile, RestoreArgs } from '#domain/backups/backup.ts';
+import { isBackupOf, type RestoreCommand } from '#domain/backups/restore-draft.ts';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { literal } from '#text/literal.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Select } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeBackupFault } from '#flows/account/failure-text.ts';
+import { BackupFiles } from './backup-files.tsx';
+import { RestoreForm } from './restore-form.tsx';
 
 export interface RestoreDestination {
   readonly account: AccountId;

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import * as v from 'valibot';
-import type { BackupFacts } from '../../domain/backups/backup';
+import type { BackupFacts } from '#domain/backups/backup.ts';
 import {
   isTooNew,
   mayRename,
@@ -8,26 +8,26 @@ import {
   restoreDraftOf,
   type RestoreCommand,
   type RestoreDraft,
-} from '../../domain/backups/restore-draft';
-import type { Plan } from '../../domain/actions/commands/command';
-import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
-import { streamFields } from '../../domain/config/stream/fields';
-import { usePlan } from '../../state/actions/use-command';
-import { useLowestVersion } from '../../state/cluster/use-lowest-version';
-import { useKeptState } from '../../state/stored/kept-input';
-import { literal } from '../../text/literal';
-import { formatList, joinFacts } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { CheckField, RadioField } from '../../ui/choice-field';
-import { Select, TextField } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { ConfirmCommandButton, PlanOrPlaceholder } from '../command-run-parts';
-import { ConfirmationFields } from '../confirmation-fields';
-import { nothingTyped } from '../typed-confirmation';
-import { BackupSummary } from './backup-summary';
-import type { RestoreDestination } from './chosen-backup';
+} from '#domain/backups/restore-draft.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { usePlan } from '#state/actions/use-command.ts';
+import { useLowestVersion } from '#state/cluster/use-lowest-version.ts';
+import { useKeptState } from '#state/stored/kept-input.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { CheckField, RadioField } from '#ui/choice-field.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { ConfirmCommandButton, PlanOrPlaceholder } from '#flows/command-run-parts.tsx';
+import { ConfirmationFields } from '#flows/confirmation-fields.tsx';
+import { nothingTyped } from '#flows/typed-confirmation.ts';
+import { BackupSummary } from './backup-summary.tsx';
+import type { RestoreDestination } from './chosen-backup.tsx';
 
 interface RestoreFormProps {
   readonly place: RestoreDestination;

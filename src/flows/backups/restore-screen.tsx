@@ -1,20 +1,20 @@
 import * as v from 'valibot';
-import { restoredStream, unfinishedRestores } from '../../domain/backups/restore-leftovers';
-import { accountId, domainName } from '../../domain/base/ids';
-import { useOwnConnection } from '../../state/account/use-access';
-import { useJob } from '../../state/actions/use-job';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useRows } from '../../state/engine/use-topic';
-import { EmptyState } from '../../ui/empty-state';
-import { Page } from '../../ui/page';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { ConnectionNotice } from '../account/connection-notice';
-import { AccountChoice, hasPlaceChoice } from '../wizard/stream/account-choice';
-import { usePlaceSearch } from '../wizard/use-place-search';
-import { ChosenBackup } from './chosen-backup';
-import { RestoreProgress } from './restore-progress';
-import { UnfinishedRestores } from './unfinished-restores';
+import { restoredStream, unfinishedRestores } from '#domain/backups/restore-leftovers.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { useOwnConnection } from '#state/account/use-access.ts';
+import { useJob } from '#state/actions/use-job.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Page } from '#ui/page.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
+import { AccountChoice, hasPlaceChoice } from '#flows/wizard/stream/account-choice.tsx';
+import { usePlaceSearch } from '#flows/wizard/use-place-search.ts';
+import { ChosenBackup } from './chosen-backup.tsx';
+import { RestoreProgress } from './restore-progress.tsx';
+import { UnfinishedRestores } from './unfinished-restores.tsx';
 
 const text = v.fallback(v.pipe(v.string(), v.maxLength(1_000)), '');
 /** `again`: the audit entry of an interrupted restore to retry. */

@@ -3,18 +3,18 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { startI18n } from '../../app/i18n/start';
-import type { RestoreLeftovers } from '../../domain/backups/restore-leftovers';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { accountId, domainName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { OpError } from '../../domain/session/access/errors';
-import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { queries } from '../../state/engine/queries';
-import { UnfinishedRestores } from './unfinished-restores';
+import { startI18n } from '#app/i18n/start.ts';
+import type { RestoreLeftovers } from '#domain/backups/restore-leftovers.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { queries } from '#state/engine/queries.ts';
+import { UnfinishedRestores } from './unfinished-restores.tsx';
 
 const basis = { leader: null, members: [] };
 const entry: AuditEntry = {

@@ -1,20 +1,20 @@
 import { useState } from 'react';
-import { restoredStream, unfinishedRestores, type RestoreEntry } from '../../domain/backups/restore-leftovers';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
-import { useRows } from '../../state/engine/use-topic';
-import { useDismissed } from '../../state/stored/dismissed';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { formatMoment, joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { ConfirmDialog } from '../account/confirm-dialog';
-import { CommandButton } from '../command-button';
-import { useQuestion } from '../guard/questions';
+import { restoredStream, unfinishedRestores, type RestoreEntry } from '#domain/backups/restore-leftovers.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { useAccountQuery, useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useDismissed } from '#state/stored/dismissed.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { formatMoment, joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ConfirmDialog } from '#flows/account/confirm-dialog.tsx';
+import { CommandButton } from '#flows/command-button.tsx';
+import { useQuestion } from '#flows/guard/questions.ts';
 
 /** Maximum entries shown. Each is polled while it is on screen. */
 const maxEntriesShown = 5;

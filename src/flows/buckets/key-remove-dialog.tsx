@@ -1,10 +1,10 @@
-import type { Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { fullName } from '../../text/name-label';
-import { useTranslation } from '../../ui/translate';
-import { named, useQuestion } from '../guard/questions';
-import { ConfirmDialog } from '../account/confirm-dialog';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { fullName } from '#text/name-label.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { named, useQuestion } from '#flows/guard/questions.ts';
+import { ConfirmDialog } from '#flows/account/confirm-dialog.tsx';
 
 export interface KeyRemoveDialogProps {
   readonly stream: StreamKey;

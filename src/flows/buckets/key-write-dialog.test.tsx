@@ -2,11 +2,11 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { loadEnglishMessages } from '../../testing/messages';
-import { KeyWriteDialog } from './key-write-dialog';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { KeyWriteDialog } from './key-write-dialog.tsx';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('BUCKET'));
 const mebibyte = 1024 * 1024;

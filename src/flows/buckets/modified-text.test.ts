@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { unknownText } from '../../text/format';
-import { formatModified } from './modified-text';
+import { unknownText } from '#text/format.ts';
+import { formatModified } from './modified-text.ts';
 
 it('shows the same time whichever time zone the client wrote', () => {
   expect(formatModified('2026-11-21T23:00:00.123456789+08:00')).toBe(formatModified('2026-11-21T15:00:00Z'));

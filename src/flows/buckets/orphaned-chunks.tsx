@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
-import { bucketOf } from '../../domain/base/bucket-names';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
-import { useJob } from '../../state/actions/use-job';
-import { useMay } from '../../state/sign-in/use-person';
-import { formatBytes } from '../../text/format';
-import { joinSentences } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useQuestion } from '../guard/questions';
-import { ConfirmDialog } from '../account/confirm-dialog';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { useJob } from '#state/actions/use-job.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { formatBytes } from '#text/format.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useQuestion } from '#flows/guard/questions.ts';
+import { ConfirmDialog } from '#flows/account/confirm-dialog.tsx';
 
 /** In ms. Each run scans the whole store. */
 const scanIntervalMs = 60_000;

@@ -4,18 +4,18 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import type { ReactNode } from 'react';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, useStore } from 'zustand';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { ListedObject } from '../../domain/buckets/buckets';
-import { ok } from '../../lib/result';
-import { invalidateAccountQuery } from '../../state/account/use-account-query';
-import { jobs } from '../../state/actions/use-job';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { queries } from '../../state/engine/queries';
-import { loadEnglishMessages } from '../../testing/messages';
-import { KeyPanel } from './key-panel';
-import { ObjectPanel } from './object-panel';
-import { UploadDialog } from './upload-dialog';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ListedObject } from '#domain/buckets/buckets.ts';
+import { ok } from '#lib/result.ts';
+import { invalidateAccountQuery } from '#state/account/use-account-query.ts';
+import { jobs } from '#state/actions/use-job.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { queries } from '#state/engine/queries.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { KeyPanel } from './key-panel.tsx';
+import { ObjectPanel } from './object-panel.tsx';
+import { UploadDialog } from './upload-dialog.tsx';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('BUCKET'));
 

@@ -1,15 +1,15 @@
-import type { TransferReport } from '../../domain/buckets/buckets';
-import type { StreamKey } from '../../domain/base/ids';
-import { failureOf, type JobView } from '../../state/actions/follow-job';
-import { useJob } from '../../state/actions/use-job';
-import { formatBytes } from '../../text/format';
-import { fullName } from '../../text/name-label';
-import { Bar } from '../../ui/bar';
-import { Button } from '../../ui/button';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { describeQueryFailure } from '../account/failure-text';
-import { useSaveOnce } from '../account/use-save-once';
+import type { TransferReport } from '#domain/buckets/buckets.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { failureOf, type JobView } from '#state/actions/follow-job.ts';
+import { useJob } from '#state/actions/use-job.ts';
+import { formatBytes } from '#text/format.ts';
+import { fullName } from '#text/name-label.ts';
+import { Bar } from '#ui/bar.tsx';
+import { Button } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { useSaveOnce } from '#flows/account/use-save-once.ts';
 
 /** Shows an object store's running uploads and downloads and the outcome of the last ones. */
 export function Transfers({ stream }: { readonly stream: StreamKey }) {

@@ -1,8 +1,8 @@
-import { bucketOf } from '../../domain/base/bucket-names';
-import type { StreamKey } from '../../domain/base/ids';
-import { useStream } from '../../state/cluster/use-streams';
-import { literal } from '../../text/literal';
-import { useTranslation } from '../../ui/translate';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { literal } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Names the origin, if the bucket is a mirror. */
 export function useMirrorRefusal(stream: StreamKey): string | undefined {

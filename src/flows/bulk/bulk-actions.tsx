@@ -1,19 +1,19 @@
 import { lazy, Suspense, useMemo, useState } from 'react';
-import { mayRun } from '../../contract/command-rights';
-import { maxBulkStreams, type BulkAction } from '../../domain/actions/bulk/bulk';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isNotResponding, isResponding } from '../../domain/cluster/model/presence';
-import { compareStreams } from '../../domain/cluster/model/stream-order';
-import { useMay, useRights } from '../../state/sign-in/use-person';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { Menu } from '../../ui/menu';
-import { useTranslation } from '../../ui/translate';
-import { useOpenCommand } from '../open-command';
-import type { BulkDialogProps } from './bulk-dialog';
-import { holdersOf } from './holders';
+import { mayRun } from '#contract/command-rights.ts';
+import { maxBulkStreams, type BulkAction } from '#domain/actions/bulk/bulk.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding, isResponding } from '#domain/cluster/model/presence.ts';
+import { compareStreams } from '#domain/cluster/model/stream-order.ts';
+import { useMay, useRights } from '#state/sign-in/use-person.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { Menu } from '#ui/menu.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useOpenCommand } from '#flows/open-command.ts';
+import type { BulkDialogProps } from './bulk-dialog.tsx';
+import { holdersOf } from './holders.ts';
 
-const BulkDialog = lazy(async () => ({ default: (await import('./bulk-dialog')).BulkDialog }));
+const BulkDialog = lazy(async () => ({ default: (await import('./bulk-dialog.tsx')).BulkDialog }));
 
 interface BulkActionsProps {
   readonly streams: readonly StreamModel[];

@@ -1,14 +1,14 @@
-import type { SequenceStepState } from '../../domain/actions/steps/run-steps';
-import type { Plan } from '../../domain/actions/commands/command';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { AccountPrefix } from '../../widgets/account-prefix';
-import { Name } from '../../widgets/name';
-import { describeServiceRefusal } from '../../widgets/service-refusal';
-import { Status } from '../../widgets/status';
-import { stepStatus } from '../../widgets/step-status';
-import { describeShare } from './bulk-text';
-import type { PlannedStream } from './use-bulk-plans';
+import type { SequenceStepState } from '#domain/actions/steps/run-steps.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Name } from '#widgets/name.tsx';
+import { describeServiceRefusal } from '#widgets/service-refusal.ts';
+import { Status } from '#widgets/status.tsx';
+import { stepStatus } from '#widgets/step-status.ts';
+import { describeShare } from './bulk-text.ts';
+import type { PlannedStream } from './use-bulk-plans.ts';
 
 /** The streams that the run leaves out, by reason. */
 export function LeftOut({ planned }: { readonly planned: readonly PlannedStream[] }) {

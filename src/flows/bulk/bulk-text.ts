@@ -1,11 +1,11 @@
-import { bulkTotals, type BulkAction } from '../../domain/actions/bulk/bulk';
-import type { Plan } from '../../domain/actions/commands/command';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { formatBytes, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { describeLostPositions } from '../removal-text';
+import { bulkTotals, type BulkAction } from '#domain/actions/bulk/bulk.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeLostPositions } from '#flows/removal-text.ts';
 
 const maxNamed = 10;
 

@@ -1,6 +1,6 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { Presence, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { compareNames } from '../../lib/compare-names';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { Presence, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { compareNames } from '#lib/compare-names.ts';
 
 /** The servers in this state that have a replica of any of the streams. */
 export function holdersOf(

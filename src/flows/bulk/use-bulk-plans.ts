@@ -1,12 +1,12 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { bulkCommand, type BulkAction } from '../../domain/actions/bulk/bulk';
-import type { Command, Plan } from '../../domain/actions/commands/command';
-import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
-import type { DurationMs } from '../../domain/base/time';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { OpError } from '../../domain/session/access/errors';
-import { ok, type Result } from '../../lib/result';
-import { useCommand } from '../../state/actions/use-command';
+import { bulkCommand, type BulkAction } from '#domain/actions/bulk/bulk.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { asStepOfRun } from '#domain/actions/preconditions/copy-risk.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { useCommand } from '#state/actions/use-command.ts';
 
 /** A new object is planned anew. */
 export interface BulkOrder {

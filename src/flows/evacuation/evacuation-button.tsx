@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { lazy, Suspense, type ReactNode } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useRow } from '../../state/engine/use-topic';
-import { searchChoice, usePageSearch } from '../../state/use-page-search';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useRow } from '#state/engine/use-topic.ts';
+import { searchChoice, usePageSearch } from '#state/use-page-search.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
-const EvacuationDialog = lazy(async () => ({ default: (await import('./evacuation-dialog')).EvacuationDialog }));
+const EvacuationDialog = lazy(async () => ({ default: (await import('./evacuation-dialog.tsx')).EvacuationDialog }));
 
 /** The open dialog, as stored in the URL. */
 const search = v.object({ open: searchChoice(['', 'evacuation']) });

@@ -3,11 +3,11 @@ import type {
   EvacuationCluster,
   EvacuationRequest,
   EvacuationRun,
-} from '../../domain/actions/evacuation/evacuation';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { Button } from '../../ui/button';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { alarmBeforeStart, countByPhase, describeEvacuationAlarm } from './evacuation-text';
+} from '#domain/actions/evacuation/evacuation.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { alarmBeforeStart, countByPhase, describeEvacuationAlarm } from './evacuation-text.ts';
 
 export interface EvacuationControlsProps {
   readonly place: Pick<EvacuationRun, 'server' | 'domain'>;

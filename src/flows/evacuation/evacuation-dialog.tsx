@@ -1,21 +1,21 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import type { EvacuationPace, EvacuationRequest } from '../../domain/actions/evacuation/evacuation';
-import { evacuation } from '../../domain/actions/evacuation/plan';
-import type { DomainName, ServerName } from '../../domain/base/ids';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useEvacuationCluster, type EvacuationAnswer } from '../../state/actions/use-evacuation';
-import { useEngine } from '../../state/engine/engine-context';
-import { useRow } from '../../state/engine/use-topic';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Notice } from '../../ui/notice';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { EvacuationControls } from './evacuation-controls';
-import { BeforeStart, Progress } from './evacuation-parts';
-import { EvacuationTable } from './evacuation-table';
-import { alarmBeforeStart, describeEvacuationAlarm } from './evacuation-text';
+import type { EvacuationPace, EvacuationRequest } from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useEvacuationCluster, type EvacuationAnswer } from '#state/actions/use-evacuation.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRow } from '#state/engine/use-topic.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { EvacuationControls } from './evacuation-controls.tsx';
+import { BeforeStart, Progress } from './evacuation-parts.tsx';
+import { EvacuationTable } from './evacuation-table.tsx';
+import { alarmBeforeStart, describeEvacuationAlarm } from './evacuation-text.ts';
 
 export interface EvacuationDialogProps {
   readonly server: ServerName;

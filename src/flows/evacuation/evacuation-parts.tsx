@@ -3,20 +3,20 @@ import type {
   EvacuationCluster,
   EvacuationPace,
   EvacuationRun,
-} from '../../domain/actions/evacuation/evacuation';
-import { maxConcurrentMoves } from '../../domain/actions/evacuation/next-step';
-import { streamsAtRisk, streamsOnDetour } from '../../domain/actions/evacuation/plan';
-import { evacuateSince } from '../../domain/actions/preconditions/min-versions';
-import type { ServerName } from '../../domain/base/ids';
-import { isAtLeast } from '../../domain/base/version';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { literal } from '../../text/literal';
-import { Bar } from '../../ui/bar';
-import { Notice } from '../../ui/notice';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { StreamsAtRisk, StreamsOnDetour } from '../copy-risk-notices';
-import { countByPhase, describeEvacuationAlarm } from './evacuation-text';
+} from '#domain/actions/evacuation/evacuation.ts';
+import { maxConcurrentMoves } from '#domain/actions/evacuation/next-step.ts';
+import { streamsAtRisk, streamsOnDetour } from '#domain/actions/evacuation/plan.ts';
+import { evacuateSince } from '#domain/actions/preconditions/min-versions.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { literal } from '#text/literal.ts';
+import { Bar } from '#ui/bar.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { StreamsAtRisk, StreamsOnDetour } from '#flows/copy-risk-notices.tsx';
+import { countByPhase, describeEvacuationAlarm } from './evacuation-text.ts';
 
 interface KnownProps {
   readonly known: Evacuation;

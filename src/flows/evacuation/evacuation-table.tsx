@@ -1,20 +1,20 @@
 import { useMemo } from 'react';
-import type { EvacuationRow } from '../../domain/actions/evacuation/evacuation';
-import type { ServerName } from '../../domain/base/ids';
-import { compareNames } from '../../lib/compare-names';
-import { formatBytes } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { Message } from '../../ui/message';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { AccountPrefix } from '../../widgets/account-prefix';
-import { exportedTime } from '../../widgets/exported';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { describeEvacuationPhase } from './evacuation-text';
+import type { EvacuationRow } from '#domain/actions/evacuation/evacuation.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Message } from '#ui/message.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { describeEvacuationPhase } from './evacuation-text.ts';
 
 export interface EvacuationTableProps {
   readonly server: ServerName;

@@ -4,17 +4,17 @@ import type {
   EvacuationPhase,
   EvacuationRow,
   Remains,
-} from '../../domain/actions/evacuation/evacuation';
-import { alarmIn } from '../../domain/actions/evacuation/next-step';
-import { isCopyRisk } from '../../domain/actions/preconditions/copy-risk';
-import { streamPlace, type DomainName, type StreamKey } from '../../domain/base/ids';
-import type { EvacuationAnswer } from '../../state/actions/use-evacuation';
-import { formatDuration, formatShare } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, joinFacts, joinSentences } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
-import { describeOutcome } from '../../widgets/command-text';
+} from '#domain/actions/evacuation/evacuation.ts';
+import { alarmIn } from '#domain/actions/evacuation/next-step.ts';
+import { isCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { streamPlace, type DomainName, type StreamKey } from '#domain/base/ids.ts';
+import type { EvacuationAnswer } from '#state/actions/use-evacuation.ts';
+import { formatDuration, formatShare } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts, joinSentences } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeOutcome } from '#widgets/command-text.ts';
 
 /** Returns the tone and text for a stream's evacuation phase. */
 export function describeEvacuationPhase(

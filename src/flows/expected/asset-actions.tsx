@@ -1,19 +1,19 @@
 import { useState, type PropsWithChildren } from 'react';
-import type { Command } from '../../domain/actions/commands/command';
-import { createConsumerAgain, createStreamAgain, startSettings } from '../../domain/actions/expected/create-again';
-import type { ExpectedAsset, SavedAsset } from '../../domain/actions/expected/rows';
-import { streamPlace, type ConsumerName, type StreamKey } from '../../domain/base/ids';
-import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { formatMoment } from '../../text/locale';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { RadioField } from '../../ui/choice-field';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useOpenCommand } from '../open-command';
-import { useListEdit } from './use-list-edit';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { createConsumerAgain, createStreamAgain, startSettings } from '#domain/actions/expected/create-again.ts';
+import type { ExpectedAsset, SavedAsset } from '#domain/actions/expected/rows.ts';
+import { streamPlace, type ConsumerName, type StreamKey } from '#domain/base/ids.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { RadioField } from '#ui/choice-field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useOpenCommand } from '#flows/open-command.ts';
+import { useListEdit } from './use-list-edit.tsx';
 
 /** Creates an expected asset again, or changes its entry. */
 export function ExpectedAssetActions({ asset }: { readonly asset: ExpectedAsset }) {

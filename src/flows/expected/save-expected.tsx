@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { useTranslation } from '../../ui/translate';
-import { useListEdit } from './use-list-edit';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useListEdit } from './use-list-edit.tsx';
 
 type Replaced = Readonly<Record<'gone' | 'changed' | 'added', number>>;
 

@@ -1,9 +1,9 @@
 import { useState, type ReactNode } from 'react';
-import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
-import { useEditExpected } from '../../state/cluster/use-expected';
-import { literal } from '../../text/literal';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import type { EditRefusal, ListEdit } from '#domain/actions/expected/edit.ts';
+import { useEditExpected } from '#state/cluster/use-expected.ts';
+import { literal } from '#text/literal.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface ListEditing {
   /** Resolves with whether the list was changed. */

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import type { FailureState } from '../../domain/cluster/model/failure-state';
-import { type FailureSelection, type FailureListing, maxSelectedFailures } from '../../domain/failures/listing';
-import type { OpError } from '../../domain/session/access/errors';
-import { renewFailures } from '../../state/cluster/use-failures';
-import { useEngine } from '../../state/engine/engine-context';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { describeQueryFailure } from '../account/failure-text';
-import { GuardedButton } from '../guard/guarded-button';
-import { useOpenCommand } from '../open-command';
+import type { FailureState } from '#domain/cluster/model/failure-state.ts';
+import { type FailureSelection, type FailureListing, maxSelectedFailures } from '#domain/failures/listing.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { renewFailures } from '#state/cluster/use-failures.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { useOpenCommand } from '#flows/open-command.ts';
 
 export interface FailureActionsProps {
   readonly selection: FailureSelection;

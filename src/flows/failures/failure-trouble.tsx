@@ -1,13 +1,13 @@
-import type { AccountId } from '../../domain/base/ids';
-import type { KeepProblem } from '../../domain/failures/listing';
-import type { ResendTrouble } from '../../domain/failures/resend';
-import type { OpError } from '../../domain/session/access/errors';
-import { useIsAccountReachable } from '../../state/account/use-access';
-import type { Translate } from '../../text/translator';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { MissingAccess } from '../access/missing-access';
-import { describeQueryFailure } from '../account/failure-text';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { KeepProblem } from '#domain/failures/listing.ts';
+import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { useIsAccountReachable } from '#state/account/use-access.ts';
+import type { Translate } from '#text/translator.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
 export interface FailureTroubleProps {
   readonly trouble: ResendTrouble | KeepProblem | OpError;
   /** The accounts that it may be about. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { ResendPlan } from '../../domain/failures/resend';
-import { englishTranslator } from '../../text/english';
-import { describeResendPlan } from './plan-text';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ResendPlan } from '#domain/failures/resend.ts';
+import { englishTranslator } from '#text/english.ts';
+import { describeResendPlan } from './plan-text.ts';
 
 const streamOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const stream = streamOf('ORDERS');

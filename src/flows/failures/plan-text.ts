@@ -1,10 +1,10 @@
-import { type StreamKey, streamPlace, type ConsumerKey, consumerPlace } from '../../domain/base/ids';
-import { isOffered } from '../../domain/failures/agreement';
-import type { ResendPlan, ResendChoices, PlannedPublishing, PlannedDirect } from '../../domain/failures/resend';
-import { skipReasons } from '../../domain/failures/tracked-message';
-import { formatList, withLabel } from '../../text/locale';
-import type { Translate } from '../../text/translator';
-import { named } from '../guard/questions';
+import { type StreamKey, streamPlace, type ConsumerKey, consumerPlace } from '#domain/base/ids.ts';
+import { isOffered } from '#domain/failures/agreement.ts';
+import type { ResendPlan, ResendChoices, PlannedPublishing, PlannedDirect } from '#domain/failures/resend.ts';
+import { skipReasons } from '#domain/failures/tracked-message.ts';
+import { formatList, withLabel } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import { named } from '#flows/guard/questions.ts';
 export interface PlanSentence {
   readonly text: string;
   /** It tells of a duplicate, a removal, or messages that are left out. */

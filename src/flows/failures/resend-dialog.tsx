@@ -1,28 +1,28 @@
 import { useState } from 'react';
-import { type AccountId, accountInKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
+import { type AccountId, accountInKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import {
   type ResendSource,
   type ResendChoices,
   defaultResendRate,
   type ResendPlan,
   type ReplayTarget,
-} from '../../domain/failures/resend';
-import { type Run, phaseOfRun } from '../../domain/runs/run';
-import { useRuns, controlRun } from '../../state/actions/use-runs';
-import { useEngine } from '../../state/engine/engine-context';
-import { useMayRemove } from '../../state/sign-in/use-person';
-import { joinSentences } from '../../text/locale';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useThrottled } from '../../ui/use-throttled';
-import { MissingAccess } from '../access/missing-access';
-import { type RunDialogProps, RunDialog } from '../run-dialog';
-import { FailureTrouble } from './failure-trouble';
-import { describeResendPlan, type PlanSentence } from './plan-text';
-import { type TypedTarget, targetOf, TargetFields, ResendFields } from './resend-fields';
-import { ResendProgress } from './resend-progress';
-import { useResend } from './use-resend';
+} from '#domain/failures/resend.ts';
+import { type Run, phaseOfRun } from '#domain/runs/run.ts';
+import { useRuns, controlRun } from '#state/actions/use-runs.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useMayRemove } from '#state/sign-in/use-person.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useThrottled } from '#ui/use-throttled.ts';
+import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { type RunDialogProps, RunDialog } from '#flows/run-dialog.tsx';
+import { FailureTrouble } from './failure-trouble.tsx';
+import { describeResendPlan, type PlanSentence } from './plan-text.ts';
+import { type TypedTarget, targetOf, TargetFields, ResendFields } from './resend-fields.tsx';
+import { ResendProgress } from './resend-progress.tsx';
+import { useResend } from './use-resend.ts';
 
 export interface ResendDialogProps {
   /** The messages to plan for, or a run to follow and perhaps to resume. */

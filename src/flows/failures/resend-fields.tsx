@@ -1,20 +1,20 @@
-import { mayDeliverDirectly } from '../../contract/features/failures';
-import { isPublishSubject } from '../../domain/base/subjects';
-import { isOffered } from '../../domain/failures/agreement';
+import { mayDeliverDirectly } from '#contract/features/failures.ts';
+import { isPublishSubject } from '#domain/base/subjects.ts';
+import { isOffered } from '#domain/failures/agreement.ts';
 import {
   type ResendPlan,
   type ResendChoices,
   resendRates,
   maxDirectRate,
   type ReplayTarget,
-} from '../../domain/failures/resend';
-import { useLack, useMayRemove } from '../../state/sign-in/use-person';
-import { joinSentences } from '../../text/locale';
-import { RadioField, CheckField } from '../../ui/choice-field';
-import { Select, TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import { describeLack } from '../../widgets/lack-text';
-import { describeDirectObstacle } from './plan-text';
+} from '#domain/failures/resend.ts';
+import { useLack, useMayRemove } from '#state/sign-in/use-person.ts';
+import { joinSentences } from '#text/locale.ts';
+import { RadioField, CheckField } from '#ui/choice-field.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeLack } from '#widgets/lack-text.ts';
+import { describeDirectObstacle } from './plan-text.ts';
 interface ResendFieldsProps {
   readonly plan: ResendPlan;
   readonly choices: ResendChoices;

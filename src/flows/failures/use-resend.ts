@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { ResendPlanning, ResendSource, ResendChoices, ResendTrouble } from '../../domain/failures/resend';
-import type { OpError } from '../../domain/session/access/errors';
-import { randomId } from '../../lib/random-id';
-import type { Result } from '../../lib/result';
-import { renewFailures } from '../../state/cluster/use-failures';
-import { useEngine } from '../../state/engine/engine-context';
-import { useRequest } from '../../state/engine/queries';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ResendPlanning, ResendSource, ResendChoices, ResendTrouble } from '#domain/failures/resend.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { randomId } from '#lib/random-id.ts';
+import type { Result } from '#lib/result.ts';
+import { renewFailures } from '#state/cluster/use-failures.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRequest } from '#state/engine/queries.ts';
 
 /** Between two requests for a plan (ms). The engine forgets a draft that is not asked for. */
 const period = { reading: 100, waiting: 2000, ready: 30_000 } as const;

@@ -1,22 +1,22 @@
-import { consumerPlace, streamPlace, type ConsumerKey, accountInKey } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import { useOwnConnection } from '../../state/account/use-access';
-import { useAccountQuery } from '../../state/account/use-account-query';
-import { useConsumer } from '../../state/cluster/use-streams';
-import { formatDuration, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { EmptyState } from '../../ui/empty-state';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { GuardedButton } from '../guard/guarded-button';
-import { useQuestion } from '../guard/questions';
-import { ConnectionNotice } from '../account/connection-notice';
-import { DeliveryRow } from './delivery-row';
-import { describeQueryFailure } from '../account/failure-text';
-import { FetchForm } from './fetch-form';
-import { useDeliveries, type FetchOutcome } from './use-deliveries';
+import { consumerPlace, streamPlace, type ConsumerKey, accountInKey } from '#domain/base/ids.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useOwnConnection } from '#state/account/use-access.ts';
+import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { useConsumer } from '#state/cluster/use-streams.ts';
+import { formatDuration, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { useQuestion } from '#flows/guard/questions.ts';
+import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
+import { DeliveryRow } from './delivery-row.tsx';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { FetchForm } from './fetch-form.tsx';
+import { useDeliveries, type FetchOutcome } from './use-deliveries.ts';
 
 /** Fetches a consumer's next messages as a client would. The user acknowledges each by hand. */
 export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) {

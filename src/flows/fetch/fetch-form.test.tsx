@@ -2,8 +2,8 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { loadEnglishMessages } from '../../testing/messages';
-import { FetchForm } from './fetch-form';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { FetchForm } from './fetch-form.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,15 +1,15 @@
 import { useState, type ReactNode } from 'react';
-import { fetchLimits, maxFetchBatch, maxFetchWaitSeconds } from '../../domain/account/consume';
-import type { DurationMs } from '../../domain/base/time';
-import type { ConsumerConfig } from '../../domain/config/consumer/fields';
-import type { HostQuestion } from '../../state/frame';
-import { literal } from '../../text/literal';
-import { formatNumber, joinSentences, withUnit } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Select, TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import { useSharedFocus } from '../../ui/use-shared-focus';
-import { GuardedButton } from '../guard/guarded-button';
+import { fetchLimits, maxFetchBatch, maxFetchWaitSeconds } from '#domain/account/consume.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { HostQuestion } from '#state/frame.ts';
+import { literal } from '#text/literal.ts';
+import { formatNumber, joinSentences, withUnit } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useSharedFocus } from '#ui/use-shared-focus.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
 
 export interface FetchParams {
   readonly batch: number;

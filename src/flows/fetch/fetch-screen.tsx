@@ -1,12 +1,12 @@
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { Page } from '../../ui/page';
-import { useTranslation } from '../../ui/translate';
-import { nameInWidth } from '../../widgets/text-width';
-import { ConsumerFetch } from './consumer-fetch';
+import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
+import { ConsumerFetch } from './consumer-fetch.tsx';
 
 /** Standalone page for fetching from a consumer. */
 export function FetchScreen({ consumer }: { readonly consumer: ConsumerKey }) {

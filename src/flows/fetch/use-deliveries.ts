@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
-import type { AckResponse, DeliveredMessage, FetchEnd } from '../../domain/account/consume';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { compare } from '../../domain/base/count';
-import type { ConsumerKey } from '../../domain/base/ids';
-import type { OpError } from '../../domain/session/access/errors';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { currentTime } from '../../ui/use-now';
-import type { FetchParams } from './fetch-form';
+import type { AckResponse, DeliveredMessage, FetchEnd } from '#domain/account/consume.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { compare } from '#domain/base/count.ts';
+import type { ConsumerKey } from '#domain/base/ids.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { currentTime } from '#ui/use-now.ts';
+import type { FetchParams } from './fetch-form.tsx';
 
 /** The acknowledgement state of a delivery in this console. */
 export type DeliveryState =

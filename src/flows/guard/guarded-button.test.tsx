@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { frameSettings, type FrameSettings } from '../../state/frame';
-import { loadEnglishMessages } from '../../testing/messages';
-import { GuardedButton } from './guarded-button';
+import { frameSettings, type FrameSettings } from '#state/frame.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { GuardedButton } from './guarded-button.tsx';
 
 let isVisible: boolean;
 const observers = new Set<Observer>();

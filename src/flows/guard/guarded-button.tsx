@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import { useFrame, type FrameSettings, type HostQuestion } from '../../state/frame';
-import { Button, type ButtonProps } from '../../ui/button';
-import { TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import { watchSight, type Sight, type SightWatch } from './sight';
+import type { DurationMs } from '#domain/base/time.ts';
+import { useFrame, type FrameSettings, type HostQuestion } from '#state/frame.ts';
+import { Button, type ButtonProps } from '#ui/button.tsx';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { watchSight, type Sight, type SightWatch } from './sight.ts';
 
 export interface GuardedButtonProps extends Omit<ButtonProps, 'onClick'> {
   /** Describes what `onConfirm` of the same render does. */

@@ -1,14 +1,14 @@
-import type { Plan } from '../../domain/actions/commands/command';
-import { bucketOf } from '../../domain/base/bucket-names';
-import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
-import { useAccountNames } from '../../state/account/use-account-names';
-import type { HostQuestion } from '../../state/frame';
-import { literal, shorten } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import { useTranslation, type MessageKey, type MessageValues, type Translate } from '../../ui/translate';
-import { commandMessageKey, commandTargetPath } from '../../widgets/command-text';
-import { commandTargetName } from '../command-text';
-import { describeSideEffect } from '../removal-text';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import type { HostQuestion } from '#state/frame.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import { useTranslation, type MessageKey, type MessageValues, type Translate } from '#ui/translate.ts';
+import { commandMessageKey, commandTargetPath } from '#widgets/command-text.ts';
+import { commandTargetName } from '#flows/command-text.ts';
+import { describeSideEffect } from '#flows/removal-text.ts';
 
 /** Makes a name fit into a sentence for the host. */
 export const named = (name: string): string => shorten(literal(name), 300);

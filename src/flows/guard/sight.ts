@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 declare global {
   // Version 2 of Intersection Observer: https://w3c.github.io/IntersectionObserver/v2/

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { streamKey, streamName, streamPlace } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   comeBackStages,
   retentions,
@@ -9,14 +9,14 @@ import {
   type DestinationAccount,
   type FailoverChoices,
   type HandoverChoices,
-} from '../../domain/handovers/handover';
-import type { HandoverPlan } from '../../domain/handovers/plan';
-import { useRequest } from '../../state/engine/queries';
-import { useClusterList } from '../../state/service/use-cluster-list';
-import { literal } from '../../text/literal';
-import { RadioField } from '../../ui/choice-field';
-import { Select, TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
+} from '#domain/handovers/handover.ts';
+import type { HandoverPlan } from '#domain/handovers/plan.ts';
+import { useRequest } from '#state/engine/queries.ts';
+import { useClusterList } from '#state/service/use-cluster-list.ts';
+import { literal } from '#text/literal.ts';
+import { RadioField } from '#ui/choice-field.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 export function firstChoices(kind: HandoverChoices['kind'], { key: stream, config }: StreamModel): HandoverChoices {
   if (kind === 'failOver') return { kind, stream, subjects: [] };

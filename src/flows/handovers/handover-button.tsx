@@ -1,7 +1,7 @@
-import type { HandoverTask } from '../../domain/handovers/handover';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { useOpenCommand } from '../open-command';
+import type { HandoverTask } from '#domain/handovers/handover.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useOpenCommand } from '#flows/open-command.ts';
 
 /** Opens the plan of a conversion or a failover, or the one that is under way for the stream. */
 export function HandoverButton({ task, label }: { readonly task: HandoverTask; readonly label?: string }) {

@@ -1,17 +1,17 @@
 import { useState } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import type { HandoverTask } from '../../domain/handovers/handover';
-import { useStream } from '../../state/cluster/use-streams';
-import { useEngine } from '../../state/engine/engine-context';
-import { handoverOf, useHandovers } from '../../state/handovers/use-handovers';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Notice } from '../../ui/notice';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { PlanDialog } from './plan-dialog';
-import { ProgressDialog } from './progress-dialog';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { HandoverTask } from '#domain/handovers/handover.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { handoverOf, useHandovers } from '#state/handovers/use-handovers.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PlanDialog } from './plan-dialog.tsx';
+import { ProgressDialog } from './progress-dialog.tsx';
 
 export interface HandoverDialogProps {
   /** With an id, that handover is shown, even if it has ended. */

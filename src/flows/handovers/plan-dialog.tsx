@@ -1,20 +1,20 @@
 import { useState } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { HandoverChoices, HandoverTask } from '../../domain/handovers/handover';
-import type { HandoverPlan, StartRefusal } from '../../domain/handovers/plan';
-import type { OpError } from '../../domain/session/access/errors';
-import { useEngine } from '../../state/engine/engine-context';
-import { useRequest } from '../../state/engine/queries';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useThrottled } from '../../ui/use-throttled';
-import { MissingAccess } from '../access/missing-access';
-import { RunDialog, type RunDialogProps } from '../run-dialog';
-import { useTypedName } from '../use-typed-name';
-import { ChoiceFields, firstChoices } from './choice-fields';
-import { PlanSummary } from './plan-summary';
-import { describeTrouble } from './trouble-text';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { HandoverChoices, HandoverTask } from '#domain/handovers/handover.ts';
+import type { HandoverPlan, StartRefusal } from '#domain/handovers/plan.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRequest } from '#state/engine/queries.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useThrottled } from '#ui/use-throttled.ts';
+import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { RunDialog, type RunDialogProps } from '#flows/run-dialog.tsx';
+import { useTypedName } from '#flows/use-typed-name.tsx';
+import { ChoiceFields, firstChoices } from './choice-fields.tsx';
+import { PlanSummary } from './plan-summary.tsx';
+import { describeTrouble } from './trouble-text.ts';
 
 interface PlanDialogProps {
   readonly title: string;

@@ -1,14 +1,14 @@
-import type { HandoverPlan, NoteCode, PlanFigures, Remark } from '../../domain/handovers/plan';
-import { useEndAccounts } from '../../state/handovers/use-end-names';
-import { formatBytes, formatCount, formatDuration } from '../../text/format';
-import { formatMoment } from '../../text/locale';
-import { nameList } from '../../text/name-list';
-import type { Translate } from '../../text/translator';
-import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { namesOfLeg } from '../../widgets/handovers/handover-text';
-import { describeRemoval } from '../removal-text';
+import type { HandoverPlan, NoteCode, PlanFigures, Remark } from '#domain/handovers/plan.ts';
+import { useEndAccounts } from '#state/handovers/use-end-names.ts';
+import { formatBytes, formatCount, formatDuration } from '#text/format.ts';
+import { formatMoment } from '#text/locale.ts';
+import { nameList } from '#text/name-list.ts';
+import type { Translate } from '#text/translator.ts';
+import { KeyValues, type KeyValue } from '#ui/key-values.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { namesOfLeg } from '#widgets/handovers/handover-text.ts';
+import { describeRemoval } from '#flows/removal-text.ts';
 
 const maxNames = 12;
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { conversionSteps, failoverSteps } from '../../domain/handovers/course';
-import { englishTranslator } from '../../testing/messages';
-import { describeTrouble } from './trouble-text';
+import { conversionSteps, failoverSteps } from '#domain/handovers/course.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { describeTrouble } from './trouble-text.ts';
 
 const steps = conversionSteps('mirror', 2);
 const secondCopy = steps.findLastIndex(({ name }) => name === 'verify');

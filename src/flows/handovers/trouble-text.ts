@@ -1,9 +1,9 @@
-import { currentLeg } from '../../domain/handovers/course';
-import type { Handover } from '../../domain/handovers/handover';
-import type { StartRefusal } from '../../domain/handovers/plan';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Translate } from '../../text/translator';
-import { describeQueryFailure } from '../account/failure-text';
+import { currentLeg } from '#domain/handovers/course.ts';
+import type { Handover } from '#domain/handovers/handover.ts';
+import type { StartRefusal } from '#domain/handovers/plan.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Translate } from '#text/translator.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
 
 interface StoppedRun extends Pick<Handover, 'kind' | 'steps' | 'step' | 'isReturning'> {
   /** The names of the two streams of the step at which it has stopped. */

@@ -1,12 +1,12 @@
-import type { LeaderMove } from '../../domain/actions/leaders/leaders';
-import type { SequenceStep, SequenceStepState } from '../../domain/actions/steps/run-steps';
-import { formatRateParts, joinValueAndUnit } from '../../text/format';
-import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
-import { AccountPrefix } from '../../widgets/account-prefix';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { stepStatus } from '../../widgets/step-status';
+import type { LeaderMove } from '#domain/actions/leaders/leaders.ts';
+import type { SequenceStep, SequenceStepState } from '#domain/actions/steps/run-steps.ts';
+import { formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import { Message } from '#ui/message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { stepStatus } from '#widgets/step-status.ts';
 
 export interface LeaderStepRowProps {
   readonly step: SequenceStep;

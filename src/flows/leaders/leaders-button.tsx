@@ -1,9 +1,9 @@
 import { lazy, Suspense, useState } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import type { ServerName } from '#domain/base/ids.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
-const LeadersDialog = lazy(async () => ({ default: (await import('./leaders-dialog')).LeadersDialog }));
+const LeadersDialog = lazy(async () => ({ default: (await import('./leaders-dialog.tsx')).LeadersDialog }));
 
 export interface LeadersButtonProps {
   /** The server to move leaders off; `null` moves them to the servers with the fewest. */

@@ -1,18 +1,18 @@
-import { MissingAccess } from '../access/missing-access';
-import type { LeaderLoad, LeaderPlan } from '../../domain/actions/leaders/leaders';
-import type { ServerName } from '../../domain/base/ids';
-import { formatCount, formatRateParts, joinValueAndUnit } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { Notice } from '../../ui/notice';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { RunDialog } from '../run-dialog';
-import { LeaderStepRow } from './leader-step-row';
-import { RunNotice } from '../run-notice';
-import { useLeaderPlan } from './use-leader-plan';
-import { useLeaderRun, type ConfirmedRun } from './use-leader-run';
+import { MissingAccess } from '#flows/access/missing-access.tsx';
+import type { LeaderLoad, LeaderPlan } from '#domain/actions/leaders/leaders.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { formatCount, formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { RunDialog } from '#flows/run-dialog.tsx';
+import { LeaderStepRow } from './leader-step-row.tsx';
+import { RunNotice } from '#flows/run-notice.tsx';
+import { useLeaderPlan } from './use-leader-plan.ts';
+import { useLeaderRun, type ConfirmedRun } from './use-leader-run.ts';
 
 export interface LeadersDialogProps {
   /** The server to move all leaders off; `null` to balance. */

@@ -1,16 +1,16 @@
-import { leaderOf } from '../../domain/actions/preconditions/group';
+import { leaderOf } from '#domain/actions/preconditions/group.ts';
 import { useMemo } from 'react';
-import { planLeaderBalance, planLeadersOff, stepsOfPlan, type LeaderPlan } from '../../domain/actions/leaders/leaders';
-import type { SequenceStep } from '../../domain/actions/steps/run-steps';
-import { preferredSince } from '../../domain/actions/preconditions/min-versions';
-import type { AccountId, ServerName } from '../../domain/base/ids';
-import { allAtLeast } from '../../domain/base/version';
-import { isLasting } from '../../domain/cluster/model/consumer-plan';
-import { useIsAccountReachable } from '../../state/account/use-access';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { useAllConsumers, useStreams } from '../../state/cluster/use-streams';
-import { useStreamRates } from '../../state/cluster/use-trends';
-import { useLevel } from '../../state/sign-in/use-level';
+import { planLeaderBalance, planLeadersOff, stepsOfPlan, type LeaderPlan } from '#domain/actions/leaders/leaders.ts';
+import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
+import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import { allAtLeast } from '#domain/base/version.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { useIsAccountReachable } from '#state/account/use-access.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useAllConsumers, useStreams } from '#state/cluster/use-streams.ts';
+import { useStreamRates } from '#state/cluster/use-trends.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
 
 /** The current leader plan and its steps. */
 export interface LeaderSteps {

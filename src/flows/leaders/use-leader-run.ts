@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { LeaderPlan } from '../../domain/actions/leaders/leaders';
-import type { SequenceStep } from '../../domain/actions/steps/run-steps';
-import type { ServerName } from '../../domain/base/ids';
-import { useSequence, type SequenceProgress } from '../../state/actions/use-sequence';
+import type { LeaderPlan } from '#domain/actions/leaders/leaders.ts';
+import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { useSequence, type SequenceProgress } from '#state/actions/use-sequence.ts';
 
 /** The confirmed plan and its progress. */
 export interface ConfirmedRun extends SequenceProgress {

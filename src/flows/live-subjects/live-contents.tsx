@@ -1,11 +1,11 @@
 import { Download } from 'lucide-react';
-import type { AccountId } from '../../domain/base/ids';
-import type { HeaderLines } from '../../domain/publishing/publish';
-import { Button } from '../../ui/button';
-import { saveFile } from '../../ui/save-file';
-import { useTranslation } from '../../ui/translate';
-import { Headers } from '../messages/message-reader';
-import { MessageBody } from '../messages/protobuf/message-body';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { HeaderLines } from '#domain/publishing/publish.ts';
+import { Button } from '#ui/button.tsx';
+import { saveFile } from '#ui/save-file.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Headers } from '#flows/messages/message-reader.tsx';
+import { MessageBody } from '#flows/messages/protobuf/message-body.tsx';
 
 interface LiveContentsProps {
   readonly account: AccountId;

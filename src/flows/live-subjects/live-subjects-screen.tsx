@@ -1,25 +1,25 @@
 import { useEffect, useState } from 'react';
 import * as v from 'valibot';
-import { accountId } from '../../domain/base/ids';
-import type { AccountReachability } from '../../domain/session/access/account-route';
-import { useAccountAccess, useOwnConnection } from '../../state/account/use-access';
-import { useSubjectWatch } from '../../state/live-subjects/use-subject-watch';
-import { subjectTools, useSubjectTools, type SubjectTool } from '../../state/live-subjects/use-tools';
-import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { EmptyState } from '../../ui/empty-state';
-import { LinkTabs } from '../../ui/link-tabs';
-import { Page } from '../../ui/page';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { ConnectionNotice } from '../account/connection-notice';
-import { RequestPart } from './request-part';
-import type { SubjectTarget } from './target-fields';
-import { TracePart } from './trace-part';
-import { useFirstField } from './use-first-field';
-import { useLikelyAccount } from './use-likely-account';
-import { useRequests } from './use-requests';
-import { WatchPart } from './watch-part';
+import { accountId } from '#domain/base/ids.ts';
+import type { AccountReachability } from '#domain/session/access/account-route.ts';
+import { useAccountAccess, useOwnConnection } from '#state/account/use-access.ts';
+import { useSubjectWatch } from '#state/live-subjects/use-subject-watch.ts';
+import { subjectTools, useSubjectTools, type SubjectTool } from '#state/live-subjects/use-tools.ts';
+import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { LinkTabs } from '#ui/link-tabs.tsx';
+import { Page } from '#ui/page.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
+import { RequestPart } from './request-part.tsx';
+import type { SubjectTarget } from './target-fields.tsx';
+import { TracePart } from './trace-part.tsx';
+import { useFirstField } from './use-first-field.ts';
+import { useLikelyAccount } from './use-likely-account.ts';
+import { useRequests } from './use-requests.ts';
+import { WatchPart } from './watch-part.tsx';
 
 const schema = v.object({
   tool: searchChoice(subjectTools),

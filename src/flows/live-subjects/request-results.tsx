@@ -1,16 +1,16 @@
-import { replyRuleSubject, serviceErrorOf } from '../../domain/live-subjects/request';
-import { formatDuration } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { formatClock, joinFacts } from '../../text/locale';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import type { Tone } from '../../ui/tone';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { describeQueryFailure } from '../account/failure-text';
-import { LiveContents } from './live-contents';
-import type { SentRequest } from './use-requests';
+import { replyRuleSubject, serviceErrorOf } from '#domain/live-subjects/request.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatClock, joinFacts } from '#text/locale.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { LiveContents } from './live-contents.tsx';
+import type { SentRequest } from './use-requests.ts';
 
 /** How the latest requests have ended. Only the newest is unfolded. */
 export function RequestResults({ sent }: { readonly sent: readonly SentRequest[] }) {

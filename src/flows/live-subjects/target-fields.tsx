@@ -1,12 +1,12 @@
-import type { AccountId } from '../../domain/base/ids';
-import { isSubject } from '../../domain/base/subjects';
-import { sendingRefusal } from '../../domain/live-subjects/request';
-import { coversInboxes } from '../../domain/live-subjects/watch';
-import { isPublishable } from '../../domain/publishing/publish-draft';
-import type { AccountReachability } from '../../domain/session/access/account-route';
-import { literal } from '../../text/literal';
-import { Select, TextField } from '../../ui/field';
-import { useTranslation, type Translate } from '../../ui/translate';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { sendingRefusal } from '#domain/live-subjects/request.ts';
+import { coversInboxes } from '#domain/live-subjects/watch.ts';
+import { isPublishable } from '#domain/publishing/publish-draft.ts';
+import type { AccountReachability } from '#domain/session/access/account-route.ts';
+import { literal } from '#text/literal.ts';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
 
 /** The account and the subject, which the three tabs share. */
 export interface SubjectTarget {

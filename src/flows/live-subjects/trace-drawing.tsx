@@ -1,17 +1,17 @@
 import { Server } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
-import type { TraceReport } from '../../domain/live-subjects/trace';
-import { traceTree, type TraceStep, type TraceStop, type TraceTree } from '../../domain/live-subjects/trace-tree';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { literal } from '../../text/literal';
-import { formatClock, joinFacts, joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { Panel } from '../../ui/panel';
-import type { Tone } from '../../ui/tone';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { TraceStepText } from './trace-step';
+import type { TraceReport } from '#domain/live-subjects/trace.ts';
+import { traceTree, type TraceStep, type TraceStop, type TraceTree } from '#domain/live-subjects/trace-tree.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { literal } from '#text/literal.ts';
+import { formatClock, joinFacts, joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { Panel } from '#ui/panel.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { TraceStepText } from './trace-step.tsx';
 
 /** Of one server. Its links, streams and imports are always drawn. */
 const maxSubscribersDrawn = 20;

@@ -1,16 +1,16 @@
 import { useState, type SubmitEvent } from 'react';
-import type { DoubtfulServer } from '../../domain/live-subjects/trace';
-import { useRunAccountQuery, type AccountQueryResult } from '../../state/account/use-account-query';
-import { useLevel } from '../../state/sign-in/use-level';
-import { literal } from '../../text/literal';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { currentTime } from '../../ui/use-now';
-import { describeQueryFailure } from '../account/failure-text';
-import { TargetFields, targetRefusal, type SubjectTarget } from './target-fields';
-import { TraceDrawing } from './trace-drawing';
+import type { DoubtfulServer } from '#domain/live-subjects/trace.ts';
+import { useRunAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { literal } from '#text/literal.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { TargetFields, targetRefusal, type SubjectTarget } from './target-fields.tsx';
+import { TraceDrawing } from './trace-drawing.tsx';
 
 const maxServersNamed = 10;
 

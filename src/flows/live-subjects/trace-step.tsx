@@ -1,11 +1,11 @@
 import { ArrowRightLeft, Cable, Cog, Database, Globe, Import, Leaf, Plug, type LucideIcon } from 'lucide-react';
-import type { TraceStep, TraceStepKind } from '../../domain/live-subjects/trace-tree';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
+import type { TraceStep, TraceStepKind } from '#domain/live-subjects/trace-tree.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 const icons: Readonly<Record<TraceStepKind, LucideIcon>> = {
   mapping: ArrowRightLeft,

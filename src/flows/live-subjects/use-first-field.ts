@@ -1,5 +1,5 @@
 import { useEffect, useRef, type RefObject } from 'react';
-import { offerFocus } from '../../ui/offer-focus';
+import { offerFocus } from '#ui/offer-focus.ts';
 
 /** Once the form is shown, puts the focus into the subject if that is empty, or else into an empty body. */
 export function useFirstField(isShown: boolean): RefObject<HTMLDivElement | null> {

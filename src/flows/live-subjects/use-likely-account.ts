@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import { isSubject } from '../../domain/base/subjects';
-import { allOpenConnections } from '../../domain/cluster/model/client-list';
-import { routeOfSubject } from '../../domain/config/stream/subject-route';
-import type { AccountReachability } from '../../domain/session/access/account-route';
-import { useStreams } from '../../state/cluster/use-streams';
-import { useClients } from '../../state/cluster/use-usage';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { allOpenConnections } from '#domain/cluster/model/client-list.ts';
+import { routeOfSubject } from '#domain/config/stream/subject-route.ts';
+import type { AccountReachability } from '#domain/session/access/account-route.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useClients } from '#state/cluster/use-usage.ts';
 
 /**
  * The account that a subject is most likely meant for: one that stores it, or else one that subscribes to it, or else

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { SubjectRequestArgs } from '../../domain/live-subjects/request';
-import { emptyDraft, type PublishDraft } from '../../domain/publishing/publish-draft';
-import { useRunAccountQuery, type AccountQueryResult } from '../../state/account/use-account-query';
-import { currentTime } from '../../ui/use-now';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { SubjectRequestArgs } from '#domain/live-subjects/request.ts';
+import { emptyDraft, type PublishDraft } from '#domain/publishing/publish-draft.ts';
+import { useRunAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
+import { currentTime } from '#ui/use-now.ts';
 
 const maxRequestsShown = 10;
 

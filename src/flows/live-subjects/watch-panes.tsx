@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useRef } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
-import type { WatchedMessage } from '../../domain/live-subjects/watch';
-import type { WatchList } from '../../domain/live-subjects/watch-list';
-import { startOf } from '../../domain/messages/bodies/body-start';
-import { previewOf } from '../../domain/messages/bodies/preview';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { offerFocus } from '../../ui/offer-focus';
-import { useTranslation } from '../../ui/translate';
-import type { MessageListRow } from '../messages/message-rows';
-import { messageColumns } from '../messages/message-table';
-import { WatchedReader } from './watched-reader';
+import type { AccountId } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { WatchedMessage } from '#domain/live-subjects/watch.ts';
+import type { WatchList } from '#domain/live-subjects/watch-list.ts';
+import { startOf } from '#domain/messages/bodies/body-start.ts';
+import { previewOf } from '#domain/messages/bodies/preview.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { offerFocus } from '#ui/offer-focus.ts';
+import { useTranslation } from '#ui/translate.ts';
+import type { MessageListRow } from '#flows/messages/message-rows.ts';
+import { messageColumns } from '#flows/messages/message-table.tsx';
+import { WatchedReader } from './watched-reader.tsx';
 
 /** The message that is open, by its number. */
 export interface WatchSelection {

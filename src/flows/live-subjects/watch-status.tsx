@@ -1,14 +1,14 @@
-import { maxWatchRate } from '../../domain/live-subjects/watch';
-import { maxListed, type WatchList } from '../../domain/live-subjects/watch-list';
-import { failureOf } from '../../state/actions/follow-job';
-import type { SubjectWatchState } from '../../state/live-subjects/use-subject-watch';
-import { formatAge, formatBytes, formatDuration } from '../../text/format';
-import { fullName } from '../../text/name-label';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { Status } from '../../widgets/status';
-import { describeQueryFailure } from '../account/failure-text';
+import { maxWatchRate } from '#domain/live-subjects/watch.ts';
+import { maxListed, type WatchList } from '#domain/live-subjects/watch-list.ts';
+import { failureOf } from '#state/actions/follow-job.ts';
+import type { SubjectWatchState } from '#state/live-subjects/use-subject-watch.ts';
+import { formatAge, formatBytes, formatDuration } from '#text/format.ts';
+import { fullName } from '#text/name-label.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { Status } from '#widgets/status.tsx';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
 
 /** Whether a watch runs and for how long, or why it has ended. */
 export function WatchStatus({ watch: { view, args } }: { readonly watch: SubjectWatchState }) {

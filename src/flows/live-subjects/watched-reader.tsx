@@ -1,18 +1,18 @@
 import { ChevronDown, ChevronUp, X } from 'lucide-react';
 import type { Ref } from 'react';
-import type { Count } from '../../domain/base/count';
-import type { AccountId } from '../../domain/base/ids';
-import type { WatchedMessage } from '../../domain/live-subjects/watch';
-import { formatBytes, formatCount } from '../../text/format';
-import { formatExact } from '../../text/locale';
-import { IconButton } from '../../ui/button';
-import { KeyValues } from '../../ui/key-values';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { neighbours, useStepKeys } from '../messages/message-reader';
-import type { MessageListRow } from '../messages/message-rows';
-import { LiveContents } from './live-contents';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { WatchedMessage } from '#domain/live-subjects/watch.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { formatExact } from '#text/locale.ts';
+import { IconButton } from '#ui/button.tsx';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { neighbours, useStepKeys } from '#flows/messages/message-reader.tsx';
+import type { MessageListRow } from '#flows/messages/message-rows.ts';
+import { LiveContents } from './live-contents.tsx';
 
 interface WatchedReaderProps {
   /** The part that scrolls, which can take the focus. */

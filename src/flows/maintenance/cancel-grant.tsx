@@ -1,9 +1,9 @@
-import { unknownHolder, type StoredGrant } from '../../domain/actions/maintenance/stop-grant';
-import type { ServerName } from '../../domain/base/ids';
-import { useEngine } from '../../state/engine/engine-context';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { unknownHolder, type StoredGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface CancelGrantProps {
   readonly grant: NonNullable<StoredGrant>;

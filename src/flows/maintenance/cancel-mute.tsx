@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { isHeldBy, pageHolder } from '../../domain/actions/maintenance/stop-grant';
-import type { ServerName } from '../../domain/base/ids';
-import { useEngine } from '../../state/engine/engine-context';
-import { useRow } from '../../state/engine/use-topic';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { isHeldBy, pageHolder } from '#domain/actions/maintenance/stop-grant.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRow } from '#state/engine/use-topic.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Cancels the maintenance that a page began. A script may still stop its server, so it loses only the mute. */
 export function CancelMute({ server }: { readonly server: ServerName }) {

@@ -1,13 +1,13 @@
-import type { ChecklistStep, ChecklistStepState, SelfReportedHealth } from '../../domain/actions/maintenance/checklist';
-import type { ServerName } from '../../domain/base/ids';
-import type { LameDuck, Presence } from '../../domain/cluster/model/cluster-model';
-import { describeBlocker, describeWaysOn, serverNames } from '../../text/blocker-text';
-import { formatAge } from '../../text/format';
-import { literal } from '../../text/literal';
-import { withLabel } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
-import { describeRemaining } from '../evacuation/evacuation-text';
+import type { ChecklistStep, ChecklistStepState, SelfReportedHealth } from '#domain/actions/maintenance/checklist.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LameDuck, Presence } from '#domain/cluster/model/cluster-model.ts';
+import { describeBlocker, describeWaysOn, serverNames } from '#text/blocker-text.ts';
+import { formatAge } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { withLabel } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeRemaining } from '#flows/evacuation/evacuation-text.ts';
 
 export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
   done: 'ok',

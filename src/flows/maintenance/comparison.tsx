@@ -1,9 +1,9 @@
-import type { ComparedFigure } from '../../domain/actions/maintenance/comparison';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import type { MaintenanceState } from './use-maintenance';
+import type { ComparedFigure } from '#domain/actions/maintenance/comparison.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { MaintenanceState } from './use-maintenance.ts';
 
 const order: readonly ComparedFigure[] = [
   ...(['servers', 'peers', 'tolerance'] as const),

@@ -1,15 +1,15 @@
 import { clsx } from 'clsx';
-import type { ServerName } from '../../domain/base/ids';
-import { describeFinding } from '../../text/findings/finding-text';
-import { literal } from '../../text/literal';
-import { Mark } from '../../ui/mark';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { HostStep } from './host-step';
-import { StepControls } from './step-controls';
-import type { MaintenanceState } from './use-maintenance';
-import { verdictOf } from './verdict';
+import type { ServerName } from '#domain/base/ids.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { literal } from '#text/literal.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { HostStep } from './host-step.tsx';
+import { StepControls } from './step-controls.tsx';
+import type { MaintenanceState } from './use-maintenance.ts';
+import { verdictOf } from './verdict.ts';
 
 /** The page's one verdict, in large letters, with what to do next. */
 export function CurrentStep({ state, name }: { readonly state: MaintenanceState; readonly name: ServerName | null }) {

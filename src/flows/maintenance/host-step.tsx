@@ -1,10 +1,10 @@
-import type { MaintenanceMode } from '../../domain/actions/maintenance/maintenance';
-import type { ServerName } from '../../domain/base/ids';
-import { hostCommand } from '../../text/findings/guides/host-commands';
-import { literal } from '../../text/literal';
-import { CodeBlock } from '../../ui/code-block';
-import { useTranslation } from '../../ui/translate';
-import { HostChoice, useHostKind, useServerNamePrefix } from '../../widgets/findings/guides/host-choice';
+import type { MaintenanceMode } from '#domain/actions/maintenance/maintenance.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { hostCommand } from '#text/findings/guides/host-commands.ts';
+import { literal } from '#text/literal.ts';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { HostChoice, useHostKind, useServerNamePrefix } from '#widgets/findings/guides/host-choice.tsx';
 
 interface HostStepProps {
   readonly task: 'drain' | 'start';

@@ -1,9 +1,9 @@
-import type { ServerName } from '../../domain/base/ids';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { SpreadButton } from '../spread/spread-button';
+import type { ServerName } from '#domain/base/ids.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { SpreadButton } from '#flows/spread/spread-button.tsx';
 
 export function MaintenanceLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();

@@ -1,15 +1,15 @@
-import type { RestartState } from '../../domain/actions/maintenance/checklist';
-import type { ServerName } from '../../domain/base/ids';
-import { useClusterKey } from '../../state/use-page-search';
-import { unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { CheckField } from '../../ui/choice-field';
-import type { Tone } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import type { MaintenanceState } from './use-maintenance';
+import type { RestartState } from '#domain/actions/maintenance/checklist.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { CheckField } from '#ui/choice-field.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import type { MaintenanceState } from './use-maintenance.ts';
 
 const tones: Readonly<Record<RestartState, Tone>> = {
   restarted: 'ok',

@@ -1,9 +1,9 @@
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isInService } from '../../domain/cluster/model/presence';
-import { literal } from '../../text/literal';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { HostStep } from './host-step';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { literal } from '#text/literal.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { HostStep } from './host-step.tsx';
 
 /** Takes the place of the steps. A standalone server has no peer to hand anything to, so there is nothing to prepare. */
 export function StandaloneStop({ server }: { readonly server: ServerModel }) {

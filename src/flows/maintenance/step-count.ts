@@ -1,8 +1,8 @@
-import { isPassed, type ChecklistStep } from '../../domain/actions/maintenance/checklist';
-import { assetsOf, tagOf } from '../../domain/actions/maintenance/stop-impact';
-import { isInService } from '../../domain/cluster/model/presence';
-import type { Translate } from '../../ui/translate';
-import type { MaintenanceState } from './use-maintenance';
+import { isPassed, type ChecklistStep } from '#domain/actions/maintenance/checklist.ts';
+import { assetsOf, tagOf } from '#domain/actions/maintenance/stop-impact.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { MaintenanceState } from './use-maintenance.ts';
 
 /** What a step has achieved, in numbers. `null` if there is nothing to count, or not yet. */
 export function describeStepCount(t: Translate, step: ChecklistStep, state: MaintenanceState): string | null {

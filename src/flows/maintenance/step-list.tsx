@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
 import { Bell, BellOff, Check, Minus } from 'lucide-react';
-import type { ServerName } from '../../domain/base/ids';
-import { literal } from '../../text/literal';
-import { formatMoment } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { describeStepCount } from './step-count';
-import type { MaintenanceState } from './use-maintenance';
+import type { ServerName } from '#domain/base/ids.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { describeStepCount } from './step-count.ts';
+import type { MaintenanceState } from './use-maintenance.ts';
 
 interface StepListProps {
   readonly state: MaintenanceState;

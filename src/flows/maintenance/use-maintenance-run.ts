@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Ops } from '../../contract/contract';
-import { controlRun, useRuns } from '../../state/actions/use-runs';
-import { useEngine } from '../../state/engine/engine-context';
+import type { Ops } from '#contract/contract.ts';
+import { controlRun, useRuns } from '#state/actions/use-runs.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
 
 type Note = Omit<Ops['noteMaintenance']['args'], 'id'>;
 

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { useEffect, useMemo } from 'react';
-import type { GrantChange } from '../../contract/features/runs';
-import { isPassed } from '../../domain/actions/maintenance/checklist';
-import { figuresOf, readFigures, writeFigures } from '../../domain/actions/maintenance/comparison';
-import { areStreamsCurrent } from '../../domain/actions/maintenance/current-picture';
+import type { GrantChange } from '#contract/features/runs.ts';
+import { isPassed } from '#domain/actions/maintenance/checklist.ts';
+import { figuresOf, readFigures, writeFigures } from '#domain/actions/maintenance/comparison.ts';
+import { areStreamsCurrent } from '#domain/actions/maintenance/current-picture.ts';
 import {
   maintenanceModes,
   maintenanceOf,
@@ -12,28 +12,28 @@ import {
   type Maintenance,
   type MaintenanceChoices,
   type MaintenanceMode,
-} from '../../domain/actions/maintenance/maintenance';
-import { newestStart } from '../../domain/actions/maintenance/rolling-restart';
-import { pageHolder } from '../../domain/actions/maintenance/stop-grant';
-import { assetsOf, tagOf } from '../../domain/actions/maintenance/stop-impact';
-import { domainName, serverName, type ServerName, type StreamKey } from '../../domain/base/ids';
-import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
-import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
-import { isNotResponding } from '../../domain/cluster/model/presence';
-import type { Run } from '../../domain/runs/run';
-import { useIsAccountReachable } from '../../state/account/use-access';
-import { useEvacuationCluster } from '../../state/actions/use-evacuation';
-import { useMutedServers } from '../../state/cluster/use-muted-servers';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useAllConsumers } from '../../state/cluster/use-streams';
-import { useEngine } from '../../state/engine/engine-context';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useRow } from '../../state/engine/use-topic';
-import { searchChoice, searchText, usePageSearch } from '../../state/use-page-search';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { useLeaderPlan, type LeaderSteps } from '../leaders/use-leader-plan';
-import { useMaintenanceRun } from './use-maintenance-run';
+} from '#domain/actions/maintenance/maintenance.ts';
+import { newestStart } from '#domain/actions/maintenance/rolling-restart.ts';
+import { pageHolder } from '#domain/actions/maintenance/stop-grant.ts';
+import { assetsOf, tagOf } from '#domain/actions/maintenance/stop-impact.ts';
+import { domainName, serverName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import { localMs, serverMs, type DurationMs } from '#domain/base/time.ts';
+import { selectionOf, selectionText } from '#domain/cluster/failure-impact/selection.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import type { Run } from '#domain/runs/run.ts';
+import { useIsAccountReachable } from '#state/account/use-access.ts';
+import { useEvacuationCluster } from '#state/actions/use-evacuation.ts';
+import { useMutedServers } from '#state/cluster/use-muted-servers.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useAllConsumers } from '#state/cluster/use-streams.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useRow } from '#state/engine/use-topic.ts';
+import { searchChoice, searchText, usePageSearch } from '#state/use-page-search.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { useLeaderPlan, type LeaderSteps } from '#flows/leaders/use-leader-plan.ts';
+import { useMaintenanceRun } from './use-maintenance-run.ts';
 
 const hour: DurationMs = 3_600_000;
 /** A maintenance that is abandoned mutes no longer than this. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { ChecklistStep } from '../../domain/actions/maintenance/checklist';
-import type { DurationMs } from '../../domain/base/time';
+import type { ChecklistStep } from '#domain/actions/maintenance/checklist.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 type StepIds = readonly ChecklistStep['id'][];
 

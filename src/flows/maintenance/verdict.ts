@@ -1,12 +1,12 @@
-import type { StopDecision } from '../../domain/actions/maintenance/stop-decision';
-import { describeBlocker, describeDamage } from '../../text/blocker-text';
-import { formatDuration } from '../../text/format';
-import { literal } from '../../text/literal';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
-import { nameList } from '../../text/name-list';
-import { describeChecklistStep, stepTone, type StepContext } from './checklist-step-text';
-import type { MaintenanceState } from './use-maintenance';
+import type { StopDecision } from '#domain/actions/maintenance/stop-decision.ts';
+import { describeBlocker, describeDamage } from '#text/blocker-text.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
+import { nameList } from '#text/name-list.ts';
+import { describeChecklistStep, stepTone, type StepContext } from './checklist-step-text.ts';
+import type { MaintenanceState } from './use-maintenance.ts';
 
 type VerdictKind =
   | ('unknown' | 'wait' | 'prepare' | 'safe' | 'stopping' | 'down')

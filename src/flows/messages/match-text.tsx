@@ -1,7 +1,7 @@
-import type { MessageListItem } from '../../domain/messages/reading/messages';
-import { literalContent } from '../../text/literal';
-import { Chip } from '../../ui/chip';
-import { useTranslation } from '../../ui/translate';
+import type { MessageListItem } from '#domain/messages/reading/messages.ts';
+import { literalContent } from '#text/literal.ts';
+import { Chip } from '#ui/chip.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 const oneLine = (text: string) => literalContent(text.replace(/\s+/g, ' '));
 

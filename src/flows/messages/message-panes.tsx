@@ -1,13 +1,13 @@
 import { useEffect, useRef, type ReactNode, type UIEvent } from 'react';
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import { streamPlace, type StreamKey, accountInKey } from '../../domain/base/ids';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { offerFocus } from '../../ui/offer-focus';
-import { MessageReader } from './message-reader';
-import type { MessageListRow } from './message-rows';
-import { MessageTable } from './message-table';
-import { sequenceOf, type MessagesSearch } from './messages-search-params';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import { streamPlace, type StreamKey, accountInKey } from '#domain/base/ids.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { offerFocus } from '#ui/offer-focus.ts';
+import { MessageReader } from './message-reader.tsx';
+import type { MessageListRow } from './message-rows.ts';
+import { MessageTable } from './message-table.tsx';
+import { sequenceOf, type MessagesSearch } from './messages-search-params.ts';
 
 export interface MessagesPartProps {
   readonly stream: StreamKey;

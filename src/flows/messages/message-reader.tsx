@@ -1,33 +1,29 @@
-import { MessageBody } from './protobuf/message-body';
+import { MessageBody } from './protobuf/message-body.tsx';
 import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, type Ref } from 'react';
-import { type StreamMessage as StoredMessage, fieldsOf } from '../../domain/messages/reading/messages';
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey, accountInKey } from '../../domain/base/ids';
-import {
-  invalidateAccountQuery,
-  useAccountQuery,
-  type AccountQueryResult,
-} from '../../state/account/use-account-query';
-import { formatBytes, formatBytesParts, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatExact, joinFacts } from '../../text/locale';
-import { Button, IconButton } from '../../ui/button';
-import { KeyValues } from '../../ui/key-values';
-import { isTyping } from '../../ui/keys';
-import { Message } from '../../ui/message';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { saveFile } from '../../ui/save-file';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { HexView } from '../../widgets/messages/hex-view';
-import { Name } from '../../widgets/name';
-import { RepublishLink } from '../publishing/republish-link';
-import { CommandButton } from '../command-button';
-import { AccountQueryErrorNotice } from '../account/account-query-error';
-import type { MessageListRow } from './message-rows';
+import { type StreamMessage as StoredMessage, fieldsOf } from '#domain/messages/reading/messages.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey, accountInKey } from '#domain/base/ids.ts';
+import { invalidateAccountQuery, useAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
+import { formatBytes, formatBytesParts, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatExact, joinFacts } from '#text/locale.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { KeyValues } from '#ui/key-values.tsx';
+import { isTyping } from '#ui/keys.ts';
+import { Message } from '#ui/message.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { saveFile } from '#ui/save-file.ts';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { HexView } from '#widgets/messages/hex-view.tsx';
+import { Name } from '#widgets/name.tsx';
+import { RepublishLink } from '#flows/publishing/republish-link.tsx';
+import { CommandButton } from '#flows/command-button.tsx';
+import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
+import type { MessageListRow } from './message-rows.ts';
 
 interface MessageReaderProps {
   /** The part that scrolls, which can take the focus. */

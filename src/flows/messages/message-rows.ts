@@ -1,5 +1,5 @@
-import type { MessageListItem, Order } from '../../domain/messages/reading/messages';
-import { add, compare, subtract, type Count } from '../../domain/base/count';
+import type { MessageListItem, Order } from '#domain/messages/reading/messages.ts';
+import { add, compare, subtract, type Count } from '#domain/base/count.ts';
 
 /** A row of the message list. */
 export type MessageListRow =

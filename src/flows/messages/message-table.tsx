@@ -1,21 +1,21 @@
-import { BodyPreview } from './protobuf/body-preview';
-import type { AccountId } from '../../domain/base/ids';
+import { BodyPreview } from './protobuf/body-preview.tsx';
+import type { AccountId } from '#domain/base/ids.ts';
 import { useMemo } from 'react';
-import type { Preview } from '../../domain/messages/bodies/preview';
-import type { StreamFacts, MessageListItem } from '../../domain/messages/reading/messages';
-import { add, subtract, type Count } from '../../domain/base/count';
-import { formatBytes, formatCount } from '../../text/format';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { PreviewText } from '../../widgets/messages/preview-text';
-import { exportedTime } from '../../widgets/exported';
-import { Name } from '../../widgets/name';
-import { MatchText } from './match-text';
-import type { MessageListRow } from './message-rows';
-import type { MessagesSearch } from './messages-search-params';
+import type { Preview } from '#domain/messages/bodies/preview.ts';
+import type { StreamFacts, MessageListItem } from '#domain/messages/reading/messages.ts';
+import { add, subtract, type Count } from '#domain/base/count.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { PreviewText } from '#widgets/messages/preview-text.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { MatchText } from './match-text.tsx';
+import type { MessageListRow } from './message-rows.ts';
+import type { MessagesSearch } from './messages-search-params.ts';
 
 interface MessageTableProps {
   readonly account: AccountId;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { count, type Count } from '../../domain/base/count';
-import { searchChoice, searchText } from '../../state/use-page-search';
+import { count, type Count } from '#domain/base/count.ts';
+import { searchChoice, searchText } from '#state/use-page-search.ts';
 
 /** A subject can be thousands of characters long. */
 const subjectText = v.fallback(v.pipe(v.string(), v.maxLength(2048)), '');

@@ -1,15 +1,15 @@
 import { List, RefreshCw, Search } from 'lucide-react';
 import { useRef, useState, type SubmitEvent, type SyntheticEvent } from 'react';
-import { unescaped } from '../../lib/typed-text';
-import { literal } from '../../text/literal';
-import { Button, IconButton } from '../../ui/button';
-import { TextField } from '../../ui/field';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { useFilterKey } from '../../ui/use-filter-key';
-import { currentTime } from '../../ui/use-now';
-import type { MessagesSearch } from './messages-search-params';
-import { positionOf } from './position';
+import { unescaped } from '#lib/typed-text.ts';
+import { literal } from '#text/literal.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { TextField } from '#ui/field.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useFilterKey } from '#ui/use-filter-key.ts';
+import { currentTime } from '#ui/use-now.ts';
+import type { MessagesSearch } from './messages-search-params.ts';
+import { positionOf } from './position.ts';
 
 interface MessagesToolbarProps {
   readonly search: MessagesSearch;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageListItem } from '../../domain/messages/reading/messages';
-import { serverMs } from '../../domain/base/time';
-import { toMessageRows } from './message-rows';
-import { positionOf } from './position';
+import type { MessageListItem } from '#domain/messages/reading/messages.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { toMessageRows } from './message-rows.ts';
+import { positionOf } from './position.ts';
 
 const now = Date.UTC(2026, 10, 21, 12);
 

@@ -1,6 +1,6 @@
-import type { Count } from '../../domain/base/count';
-import { fromWallTime } from '../../text/locale';
-import { sequenceOf } from './messages-search-params';
+import type { Count } from '#domain/base/count.ts';
+import { fromWallTime } from '#text/locale.ts';
+import { sequenceOf } from './messages-search-params.ts';
 
 /** A position in a stream to jump to. */
 export type Position =

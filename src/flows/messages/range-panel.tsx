@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { lengthOf } from '../../domain/messages/reading/deleted';
-import type { DeletedMap, StreamFacts } from '../../domain/messages/reading/messages';
-import { add, approximate, subtract, type Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
-import { useAccountQuery } from '../../state/account/use-account-query';
-import { formatBytes, formatCount } from '../../text/format';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { RangeStrip } from '../../widgets/range-strip';
+import { lengthOf } from '#domain/messages/reading/deleted.ts';
+import type { DeletedMap, StreamFacts } from '#domain/messages/reading/messages.ts';
+import { add, approximate, subtract, type Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { RangeStrip } from '#widgets/range-strip.tsx';
 
 interface RangePanelProps {
   readonly stream: StreamKey;

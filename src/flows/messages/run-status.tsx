@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
-import { sequencesBefore, type RangeArgs } from '../../domain/messages/reading/message-search';
-import { add, compare, subtract } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
-import { formatBytes, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import { Bar } from '../../ui/bar';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { useSharedFocus } from '../../ui/use-shared-focus';
-import { AccountQueryErrorNotice } from '../account/account-query-error';
-import type { RangeControl } from './use-range-run';
+import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/message-search.ts';
+import { add, compare, subtract } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Bar } from '#ui/bar.tsx';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useSharedFocus } from '#ui/use-shared-focus.ts';
+import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
+import type { RangeControl } from './use-range-run.ts';
 
 interface RunStatusProps {
   readonly testId: string;

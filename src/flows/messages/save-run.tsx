@@ -5,17 +5,17 @@ import {
   removedBeforeSaving,
   summaryLine,
   type SavedSearch,
-} from '../../domain/messages/reading/message-lines';
-import type { LinesStep, RangeArgs } from '../../domain/messages/reading/message-search';
-import { streamPlace } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { beginWork } from '../../state/actions/work-in-progress';
-import { formatBytes } from '../../text/format';
-import { Button } from '../../ui/button';
-import { saveFile } from '../../ui/save-file';
-import { useTranslation } from '../../ui/translate';
-import { RunStatus } from './run-status';
-import { useRangeRun } from './use-range-run';
+} from '#domain/messages/reading/message-lines.ts';
+import type { LinesStep, RangeArgs } from '#domain/messages/reading/message-search.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { beginWork } from '#state/actions/work-in-progress.ts';
+import { formatBytes } from '#text/format.ts';
+import { Button } from '#ui/button.tsx';
+import { saveFile } from '#ui/save-file.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { RunStatus } from './run-status.tsx';
+import { useRangeRun } from './use-range-run.ts';
 
 export interface SaveRequest {
   readonly range: RangeArgs;

@@ -3,15 +3,15 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, useStore } from 'zustand';
-import { noSchemas } from '../../domain/messages/protobuf/schemas';
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { err, ok } from '../../lib/result';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { queries } from '../../state/engine/queries';
-import { loadEnglishMessages } from '../../testing/messages';
-import { SearchForm } from './search-form';
+import { noSchemas } from '#domain/messages/protobuf/schemas.ts';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { err, ok } from '#lib/result.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { queries } from '#state/engine/queries.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { SearchForm } from './search-form.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(() => {

@@ -1,4 +1,4 @@
-import { useReplay } from './use-replay';
+import { useReplay } from './use-replay.ts';
 import { useMemo, type ReactNode } from 'react';
 import {
   maxMatches,
@@ -6,16 +6,16 @@ import {
   type RangeArgs,
   type SearchFindings,
   type SearchStep,
-} from '../../domain/messages/reading/message-search';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { literal, shorten } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { toMessageRows, type MessageListRow } from './message-rows';
-import { RunStatus } from './run-status';
-import type { SaveRequest } from './save-run';
-import type { SearchTerms } from './use-search-terms';
-import { useRangeRun } from './use-range-run';
+} from '#domain/messages/reading/message-search.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { toMessageRows, type MessageListRow } from './message-rows.ts';
+import { RunStatus } from './run-status.tsx';
+import type { SaveRequest } from './save-run.tsx';
+import type { SearchTerms } from './use-search-terms.ts';
+import { useRangeRun } from './use-range-run.ts';
 
 export interface SearchRequest extends SearchTerms {
   readonly range: RangeArgs;

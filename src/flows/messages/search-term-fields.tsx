@@ -1,8 +1,8 @@
-import { maxSearchTextLength } from '../../domain/messages/reading/message-search';
-import { literal, shorten } from '../../text/literal';
-import { Select, TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import type { SearchDraft } from './use-search-terms';
+import { maxSearchTextLength } from '#domain/messages/reading/message-search.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { SearchDraft } from './use-search-terms.ts';
 
 const kinds = ['text', 'json', 'protobuf'] as const;
 

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import { useAccountQueryWithLast } from '../../state/account/use-account-query';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { AccountQueryErrorNotice } from '../account/account-query-error';
-import { MessagePanes, type MessagesPartProps } from './message-panes';
-import { SaveRun, type SaveRequest } from './save-run';
-import { SearchForm } from './search-form';
-import { SearchRun, type SearchRequest } from './search-run';
-import { onlyState } from './use-range';
+import { streamPlace } from '#domain/base/ids.ts';
+import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
+import { MessagePanes, type MessagesPartProps } from './message-panes.tsx';
+import { SaveRun, type SaveRequest } from './save-run.tsx';
+import { SearchForm } from './search-form.tsx';
+import { SearchRun, type SearchRequest } from './search-run.tsx';
+import { onlyState } from './use-range.ts';
 
 /** How often the stream's state is requested for the estimate (ms). */
 const refreshIntervalMs = 5000;

@@ -1,14 +1,14 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import type { SubjectsResult } from '../../domain/messages/reading/subjects';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { ok } from '../../lib/result';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { loadEnglishMessages } from '../../testing/messages';
-import { SubjectsStatus } from './subjects-status';
+import type { SubjectsResult } from '#domain/messages/reading/subjects.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { ok } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { SubjectsStatus } from './subjects-status.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { maxSubjects, type SubjectsResult } from '../../domain/messages/reading/subjects';
-import type { AccountId } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { AccountQueryErrorNotice } from '../account/account-query-error';
-import type { PageLoadError } from './use-paged';
-import { maxSubjectRows, type SubjectsQuery } from './use-subjects';
+import { maxSubjects, type SubjectsResult } from '#domain/messages/reading/subjects.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
+import type { PageLoadError } from './use-paged.ts';
+import { maxSubjectRows, type SubjectsQuery } from './use-subjects.ts';
 
 interface StatusProps {
   readonly query: SubjectsQuery;

@@ -1,10 +1,10 @@
 import { useCallback, useMemo } from 'react';
-import type { MessagePage, Order } from '../../domain/messages/reading/messages';
-import type { Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { toMessageRows, type MessageListRow } from './message-rows';
-import { usePaged, type PageLoadError } from './use-paged';
+import type { MessagePage, Order } from '#domain/messages/reading/messages.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { toMessageRows, type MessageListRow } from './message-rows.ts';
+import { usePaged, type PageLoadError } from './use-paged.ts';
 
 /** Messages per page and per list. Beyond the maximum, a new list starts. */
 const pageSize = 100;

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
-import { isRetryableFailure, transientRetryDelay } from '../../state/account/use-account-query';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import { isRetryableFailure, transientRetryDelay } from '#state/account/use-account-query.ts';
 
 export type PageLoadError = AccountQueryFailure | OpError;
 

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { maxStepMessages, type RangeStep } from '../../domain/messages/reading/message-search';
-import type { Count } from '../../domain/base/count';
-import { err, ok, type Result } from '../../lib/result';
-import type { PageLoadError } from './use-paged';
-import { useRangeRun, type RangeTask } from './use-range-run';
+import { maxStepMessages, type RangeStep } from '#domain/messages/reading/message-search.ts';
+import type { Count } from '#domain/base/count.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { PageLoadError } from './use-paged.ts';
+import { useRangeRun, type RangeTask } from './use-range-run.ts';
 
 afterEach(() => {
   cleanup();

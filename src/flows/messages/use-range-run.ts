@@ -6,12 +6,12 @@ import {
   type RangeProgress,
   type RangeStep,
   type StepArgs,
-} from '../../domain/messages/reading/message-search';
-import type { SequenceRange } from '../../domain/messages/reading/messages';
-import { firstPace, paceAfter, type ReadPace } from '../../domain/messages/reading/read-pace';
-import { compare } from '../../domain/base/count';
-import type { Result } from '../../lib/result';
-import type { PageLoadError } from './use-paged';
+} from '#domain/messages/reading/message-search.ts';
+import type { SequenceRange } from '#domain/messages/reading/messages.ts';
+import { firstPace, paceAfter, type ReadPace } from '#domain/messages/reading/read-pace.ts';
+import { compare } from '#domain/base/count.ts';
+import type { Result } from '#lib/result.ts';
+import type { PageLoadError } from './use-paged.ts';
 
 /** A forgotten run ends: it pauses after this time (ms). */
 const maxUnattendedMs = 5 * 60_000;

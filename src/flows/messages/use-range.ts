@@ -1,14 +1,14 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { heldRange } from '../../domain/messages/reading/message-search';
-import type { PageRequest, SequenceRange, StreamFacts } from '../../domain/messages/reading/messages';
-import { compare, subtract, type Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
-import { ok, type Result } from '../../lib/result';
-import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
-import { currentTime } from '../../ui/use-now';
-import { positionOf, type Position, type RangeSide } from './position';
-import type { PageLoadError } from './use-paged';
+import { heldRange } from '#domain/messages/reading/message-search.ts';
+import type { PageRequest, SequenceRange, StreamFacts } from '#domain/messages/reading/messages.ts';
+import { compare, subtract, type Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { positionOf, type Position, type RangeSide } from './position.ts';
+import type { PageLoadError } from './use-paged.ts';
 
 /** A page beyond the last sequence has the stream's state and no messages. */
 export function onlyState(stream: StreamKey): PageRequest {

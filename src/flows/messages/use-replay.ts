@@ -1,7 +1,7 @@
-import type { Count } from '../../domain/base/count';
-import type { RangeArgs } from '../../domain/messages/reading/message-search';
-import { useFlows } from '../../state/flows';
-import { useOpenCommand } from '../open-command';
+import type { Count } from '#domain/base/count.ts';
+import type { RangeArgs } from '#domain/messages/reading/message-search.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useOpenCommand } from '#flows/open-command.ts';
 /** Returns a function that opens the plan for replaying a range, or `only` some of it. `null`: this page may not. */
 export function useReplay(): ((range: RangeArgs, only: readonly Count[] | null) => void) | null {
   const open = useOpenCommand();

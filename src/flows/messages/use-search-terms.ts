@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import { soughtByNumbers, type FieldFault } from '../../domain/messages/protobuf/numbered-search';
-import { typeByRules } from '../../domain/messages/protobuf/type-rules';
-import { maxSearchTextLength, type Sought } from '../../domain/messages/reading/message-search';
-import type { MessageListItem } from '../../domain/messages/reading/messages';
-import { ok, type Result } from '../../lib/result';
-import { useSchemas, type AccountSchemas } from '../../state/messages/use-schemas';
+import type { AccountId } from '#domain/base/ids.ts';
+import { soughtByNumbers, type FieldFault } from '#domain/messages/protobuf/numbered-search.ts';
+import { typeByRules } from '#domain/messages/protobuf/type-rules.ts';
+import { maxSearchTextLength, type Sought } from '#domain/messages/reading/message-search.ts';
+import type { MessageListItem } from '#domain/messages/reading/messages.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { useSchemas, type AccountSchemas } from '#state/messages/use-schemas.ts';
 
 export interface SearchTerms {
   readonly sought: Sought;

@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from 'react';
-import type { SubjectRow, SubjectsRequest, SubjectsResult } from '../../domain/messages/reading/subjects';
-import { useRunAccountQuery } from '../../state/account/use-account-query';
-import { usePaged, type PageLoadError } from './use-paged';
+import type { SubjectRow, SubjectsRequest, SubjectsResult } from '#domain/messages/reading/subjects.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { usePaged, type PageLoadError } from './use-paged.ts';
 
 const pageSize = 500;
 export const maxSubjectRows = 10_000;

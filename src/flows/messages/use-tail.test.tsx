@@ -2,12 +2,12 @@
 import { act, cleanup, renderHook } from '@testing-library/react';
 import type { PropsWithChildren } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { StreamKey } from '../../domain/base/ids';
-import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { useTail } from './use-tail';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { useTail } from './use-tail.ts';
 
 /** The sequences stored in the stream. */
 let stored: number[] = [];

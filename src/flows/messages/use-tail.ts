@@ -1,15 +1,11 @@
 import { useEffect, useState } from 'react';
-import type { MessagePage, Order } from '../../domain/messages/reading/messages';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { add, approximate, compare, max, subtract, type Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
-import type { OpError } from '../../domain/session/access/errors';
-import {
-  useRunAccountQuery,
-  type AccountQueryResult,
-  type RunAccountQuery,
-} from '../../state/account/use-account-query';
-import { toMessageRows, type MessageListRow } from './message-rows';
+import type { MessagePage, Order } from '#domain/messages/reading/messages.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { add, approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { useRunAccountQuery, type AccountQueryResult, type RunAccountQuery } from '#state/account/use-account-query.ts';
+import { toMessageRows, type MessageListRow } from './message-rows.ts';
 
 /** Time between fetches, in ms. After a full batch, the shorter interval applies. */
 const fetchIntervalMs = 1000;

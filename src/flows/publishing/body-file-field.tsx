@@ -1,10 +1,10 @@
-import { maxBodyBytes, type BodyFile } from '../../domain/publishing/body-file';
-import { err, ok } from '../../lib/result';
-import { formatBytes } from '../../text/format';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { FileField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
+import { maxBodyBytes, type BodyFile } from '#domain/publishing/body-file.ts';
+import { err, ok } from '#lib/result.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { FileField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface BodyFileFieldProps {
   readonly label: string;

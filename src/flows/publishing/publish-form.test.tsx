@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { emptyDraft, faultsOf } from '../../domain/publishing/publish-draft';
-import { loadEnglishMessages } from '../../testing/messages';
-import { PublishForm } from './publish-form';
+import { emptyDraft, faultsOf } from '#domain/publishing/publish-draft.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { PublishForm } from './publish-form.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,17 +1,17 @@
 import { X } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
-import { maxPublishCount } from '../../domain/publishing/publish';
-import { firstSubject, type DraftFaults, type PublishDraft } from '../../domain/publishing/publish-draft';
-import { subjectRefusal } from '../../domain/publishing/publish-subject';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { formatBytes } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { Button, IconButton } from '../../ui/button';
-import { TextArea, TextField } from '../../ui/field';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { BodyFileField } from './body-file-field';
+import { maxPublishCount } from '#domain/publishing/publish.ts';
+import { firstSubject, type DraftFaults, type PublishDraft } from '#domain/publishing/publish-draft.ts';
+import { subjectRefusal } from '#domain/publishing/publish-subject.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { TextArea, TextField } from '#ui/field.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { BodyFileField } from './body-file-field.tsx';
 
 export interface PublishFormProps {
   readonly draft: PublishDraft;

@@ -1,16 +1,16 @@
-import { failureOf } from '../../state/actions/follow-job';
-import type { JobControl } from '../../state/actions/use-job';
-import type { HostQuestion } from '../../state/frame';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { Bar } from '../../ui/bar';
-import { Button } from '../../ui/button';
-import { KeyValues } from '../../ui/key-values';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { useSharedFocus } from '../../ui/use-shared-focus';
-import { GuardedButton } from '../guard/guarded-button';
-import { describeQueryFailure } from '../account/failure-text';
+import { failureOf } from '#state/actions/follow-job.ts';
+import type { JobControl } from '#state/actions/use-job.ts';
+import type { HostQuestion } from '#state/frame.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { Bar } from '#ui/bar.tsx';
+import { Button } from '#ui/button.tsx';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useSharedFocus } from '#ui/use-shared-focus.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
 
 export interface PublishProgressProps {
   readonly control: JobControl<'publishMany'>;

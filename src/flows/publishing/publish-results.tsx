@@ -1,18 +1,18 @@
-import type { Publication, PublishAck } from '../../domain/publishing/publish';
-import { sameParts } from '../../domain/publishing/republish';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { AccountQueryResult, RunAccountQuery } from '../../state/account/use-account-query';
-import { useMay } from '../../state/sign-in/use-person';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { EmptyState } from '../../ui/empty-state';
-import { Mark } from '../../ui/mark';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { describeQueryFailure } from '../account/failure-text';
+import type { Publication, PublishAck } from '#domain/publishing/publish.ts';
+import { sameParts } from '#domain/publishing/republish.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { AccountQueryResult, RunAccountQuery } from '#state/account/use-account-query.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
 
 type ReadBack = 'same' | 'different' | 'gone' | 'unknown' | 'duplicate';
 

@@ -1,7 +1,7 @@
-import { useDraftEncoding } from './use-draft-encoding';
+import { useDraftEncoding } from './use-draft-encoding.tsx';
 import { useState } from 'react';
 import * as v from 'valibot';
-import type { StreamMessage } from '../../domain/messages/reading/messages';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
 import {
   faultsOf,
   firstSubject,
@@ -11,42 +11,42 @@ import {
   publishManyArgsOf,
   type DraftFaults,
   type PublishDraft,
-} from '../../domain/publishing/publish-draft';
-import { subjectRefusal } from '../../domain/publishing/publish-subject';
-import { draftFrom, republicationOf, republishRefusal, withEditedId } from '../../domain/publishing/republish';
-import { isRollup } from '../../domain/publishing/rollup';
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { randomId } from '../../lib/random-id';
-import { useOwnConnection } from '../../state/account/use-access';
-import { useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
-import { useJob } from '../../state/actions/use-job';
-import { useStoreKey } from '../../state/cluster/use-rows';
-import { useStream } from '../../state/cluster/use-streams';
-import { useMayRun } from '../../state/sign-in/use-person';
-import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { Page } from '../../ui/page';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { currentTime } from '../../ui/use-now';
-import { nameInWidth } from '../../widgets/text-width';
-import { GuardedButton } from '../guard/guarded-button';
-import { named, useQuestion } from '../guard/questions';
-import { MessageContent } from '../messages/message-reader';
-import { sequenceOf } from '../messages/messages-search-params';
-import { StreamGone } from '../stream-gone';
-import { ConnectionNotice } from '../account/connection-notice';
-import { PublishForm } from './publish-form';
-import { PublishProgress } from './publish-progress';
-import { PublishResults, readBack, type PublishResultEntry } from './publish-results';
-import { RepublishPanel } from './republish-panel';
-import { RollupDialog } from './rollup-dialog';
-import { firstDraft, usePublishDraft } from './use-publish-draft';
+} from '#domain/publishing/publish-draft.ts';
+import { subjectRefusal } from '#domain/publishing/publish-subject.ts';
+import { draftFrom, republicationOf, republishRefusal, withEditedId } from '#domain/publishing/republish.ts';
+import { isRollup } from '#domain/publishing/rollup.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { randomId } from '#lib/random-id.ts';
+import { useOwnConnection } from '#state/account/use-access.ts';
+import { useAccountQuery, useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { useJob } from '#state/actions/use-job.ts';
+import { useStoreKey } from '#state/cluster/use-rows.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useMayRun } from '#state/sign-in/use-person.ts';
+import { searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Page } from '#ui/page.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { named, useQuestion } from '#flows/guard/questions.ts';
+import { MessageContent } from '#flows/messages/message-reader.tsx';
+import { sequenceOf } from '#flows/messages/messages-search-params.ts';
+import { StreamGone } from '#flows/stream-gone.tsx';
+import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
+import { PublishForm } from './publish-form.tsx';
+import { PublishProgress } from './publish-progress.tsx';
+import { PublishResults, readBack, type PublishResultEntry } from './publish-results.tsx';
+import { RepublishPanel } from './republish-panel.tsx';
+import { RollupDialog } from './rollup-dialog.tsx';
+import { firstDraft, usePublishDraft } from './use-publish-draft.ts';
 
 /** Maximum results kept on screen. */
 const maxResultsShown = 50;

@@ -1,10 +1,10 @@
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface RepublishLinkProps {
   readonly stream: StreamKey;

@@ -1,17 +1,17 @@
-import type { StreamMessage } from '../../domain/messages/reading/messages';
-import { publicationHeaders, type HeaderLines } from '../../domain/publishing/publish';
-import type { PublishDraft } from '../../domain/publishing/publish-draft';
-import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
-import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '../../domain/publishing/republish';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useConsumers, useStream } from '../../state/cluster/use-streams';
-import { formatCount } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { KeyValues } from '../../ui/key-values';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
+import { publicationHeaders, type HeaderLines } from '#domain/publishing/publish.ts';
+import type { PublishDraft } from '#domain/publishing/publish-draft.ts';
+import { matchesStreamSubjects } from '#domain/publishing/publish-subject.ts';
+import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '#domain/publishing/republish.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { useConsumers, useStream } from '#state/cluster/use-streams.ts';
+import { formatCount } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface RepublishPanelProps {
   readonly stream: StreamKey;

@@ -1,20 +1,20 @@
-import { isScheduledRollup, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
-import { streamPlace } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { useAccountQuery } from '../../state/account/use-account-query';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Notice } from '../../ui/notice';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { GuardedButton } from '../guard/guarded-button';
-import { useQuestion } from '../guard/questions';
-import { describeQueryFailure } from '../account/failure-text';
-import { useTypedName } from '../use-typed-name';
+import { isScheduledRollup, type RollupArgs, type RollupPlan } from '#domain/publishing/rollup.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { useQuestion } from '#flows/guard/questions.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { useTypedName } from '#flows/use-typed-name.tsx';
 
 const recountEvery: DurationMs = 3000;
 

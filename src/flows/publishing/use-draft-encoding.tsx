@@ -1,7 +1,7 @@
-import { type StreamKey, accountInKey } from '../../domain/base/ids';
-import type { StreamMessage } from '../../domain/messages/reading/messages';
-import { type PublishDraft, headerLinesOf } from '../../domain/publishing/publish-draft';
-import { useEncoded, EditAsJson, EncodingField } from '../messages/protobuf/encoding-field';
+import { type StreamKey, accountInKey } from '#domain/base/ids.ts';
+import type { StreamMessage } from '#domain/messages/reading/messages.ts';
+import { type PublishDraft, headerLinesOf } from '#domain/publishing/publish-draft.ts';
+import { useEncoded, EditAsJson, EncodingField } from '#flows/messages/protobuf/encoding-field.tsx';
 /** Lets one message be typed as JSON and sent as Protobuf. `sent` is the draft with the encoded bytes as its file. */
 export function useDraftEncoding(
   stream: StreamKey,

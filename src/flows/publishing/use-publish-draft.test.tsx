@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { emptyDraft } from '../../domain/publishing/publish-draft';
-import { usePublishDraft } from './use-publish-draft';
+import { emptyDraft } from '#domain/publishing/publish-draft.ts';
+import { usePublishDraft } from './use-publish-draft.ts';
 
 afterEach(cleanup);
 

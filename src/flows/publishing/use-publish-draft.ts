@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import * as v from 'valibot';
-import { emptyDraft, type PublishDraft } from '../../domain/publishing/publish-draft';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { onHolderChange } from '../../lib/storage';
-import { keepInput, keptInput } from '../../state/stored/kept-input';
-import { keptFile } from './kept-file';
+import { emptyDraft, type PublishDraft } from '#domain/publishing/publish-draft.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { onHolderChange } from '#lib/storage.ts';
+import { keepInput, keptInput } from '#state/stored/kept-input.ts';
+import { keptFile } from './kept-file.ts';
 
 /** Drafts survive navigation. */
 const drafts = new Map<string, PublishDraft>();

@@ -1,9 +1,9 @@
-import type { HomelessStream } from '../../domain/actions/maintenance/replacement';
-import type { StayReason } from '../../domain/actions/evacuation/evacuation';
-import { literal } from '../../text/literal';
-import { formatList, joinSentences } from '../../text/locale';
-import type { Translate } from '../../text/translator';
-import { useTranslation } from '../../ui/translate';
+import type { HomelessStream } from '#domain/actions/maintenance/replacement.ts';
+import type { StayReason } from '#domain/actions/evacuation/evacuation.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinSentences } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Why a server is missing, and what it must be like. */
 export function AddServer({ homeless }: { readonly homeless: readonly HomelessStream[] }) {

@@ -1,16 +1,16 @@
 import { useState } from 'react';
-import type { AwayServer } from '../../domain/actions/maintenance/replacement';
-import { streamPlace } from '../../domain/base/ids';
-import { nameList } from '../../text/name-list';
-import { Button } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { HostStep } from '../maintenance/host-step';
-import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '../command-run-parts';
-import { ConfirmationFields } from '../confirmation-fields';
-import { useCommandRun, type CommandRunState } from '../use-command-run';
-import { AddServer } from './add-server';
+import type { AwayServer } from '#domain/actions/maintenance/replacement.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { nameList } from '#text/name-list.ts';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { HostStep } from '#flows/maintenance/host-step.tsx';
+import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '#flows/command-run-parts.tsx';
+import { ConfirmationFields } from '#flows/confirmation-fields.tsx';
+import { useCommandRun, type CommandRunState } from '#flows/use-command-run.ts';
+import { AddServer } from './add-server.tsx';
 
 const maxNamesShown = 4;
 

@@ -1,24 +1,24 @@
 import { useState } from 'react';
-import { maxBulkStreams } from '../../domain/actions/bulk/bulk';
-import type { Refill } from '../../domain/actions/maintenance/replacement';
-import type { ServerName } from '../../domain/base/ids';
-import { isProblem, leadFinding } from '../../domain/cluster/diagnosis/incident';
-import { needsPerson } from '../../domain/cluster/diagnosis/lasting';
-import { useIncidents } from '../../state/cluster/use-incidents';
-import { useCluster } from '../../state/cluster/use-rows';
-import { describeBlocker } from '../../text/blocker-text';
-import { describeFinding } from '../../text/findings/finding-text';
-import { literal } from '../../text/literal';
-import { overviewHeadline } from '../../text/overview-headline';
-import { paths } from '../../text/paths';
-import { Button } from '../../ui/button';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Status } from '../../widgets/status';
-import { BalanceActions } from '../actions';
-import { BulkDialog, type BulkDialogProps } from '../bulk/bulk-dialog';
-import { LossActions } from '../loss-actions';
-import { AddServer } from './add-server';
+import { maxBulkStreams } from '#domain/actions/bulk/bulk.ts';
+import type { Refill } from '#domain/actions/maintenance/replacement.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { isProblem, leadFinding } from '#domain/cluster/diagnosis/incident.ts';
+import { needsPerson } from '#domain/cluster/diagnosis/lasting.ts';
+import { useIncidents } from '#state/cluster/use-incidents.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { describeBlocker } from '#text/blocker-text.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { literal } from '#text/literal.ts';
+import { overviewHeadline } from '#text/overview-headline.ts';
+import { paths } from '#text/paths.ts';
+import { Button } from '#ui/button.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Status } from '#widgets/status.tsx';
+import { BalanceActions } from '#flows/actions.tsx';
+import { BulkDialog, type BulkDialogProps } from '#flows/bulk/bulk-dialog.tsx';
+import { LossActions } from '#flows/loss-actions.tsx';
+import { AddServer } from './add-server.tsx';
 
 /** How far the replicas are, what holds them up, and what else keeps the cluster from being healthy. */
 export function RefillView({ name, refill }: { readonly name: ServerName; readonly refill: Refill }) {

@@ -1,7 +1,7 @@
-import type { ServerName } from '../../domain/base/ids';
-import { isNotResponding } from '../../domain/cluster/model/presence';
-import { useServers } from '../../state/cluster/use-rows';
-import { ReplaceLink } from './replace-link';
+import type { ServerName } from '#domain/base/ids.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { ReplaceLink } from './replace-link.tsx';
 
 /** The way on after the removal of a stream's peer was refused, if its server is down. */
 export function ReplaceInstead({ server }: { readonly server: ServerName }) {

@@ -1,11 +1,11 @@
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { useLevel } from '../../state/sign-in/use-level';
-import { useMayRun } from '../../state/sign-in/use-person';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { nameInWidth } from '../../widgets/text-width';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { useMayRun } from '#state/sign-in/use-person.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
 
 interface ReplaceLinkProps {
   /** Its name or, if that is unknown, its peer id. */

@@ -1,18 +1,18 @@
 import { useMemo } from 'react';
-import { replacementOf, type Replacement } from '../../domain/actions/maintenance/replacement';
-import type { ServerName } from '../../domain/base/ids';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { Mark } from '../../ui/mark';
-import { Page } from '../../ui/page';
-import { useTranslation } from '../../ui/translate';
-import { OmittedConsumers } from '../../widgets/poll-coverage';
-import type { MaintenanceState } from '../maintenance/use-maintenance';
-import { AwayView } from './away-view';
-import { RefillView } from './refill-view';
+import { replacementOf, type Replacement } from '#domain/actions/maintenance/replacement.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { OmittedConsumers } from '#widgets/poll-coverage.tsx';
+import type { MaintenanceState } from '#flows/maintenance/use-maintenance.ts';
+import { AwayView } from './away-view.tsx';
+import { RefillView } from './refill-view.tsx';
 
 /** Follows a server that is down, until every stream and consumer is fully replicated again. */
 export function ReplacementPage({ name, state }: { readonly name: ServerName; readonly state: MaintenanceState }) {

@@ -1,11 +1,11 @@
 import { lazy, Suspense } from 'react';
 import * as v from 'valibot';
-import { useMay } from '../../state/sign-in/use-person';
-import { searchText, usePageSearch } from '../../state/use-page-search';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { searchText, usePageSearch } from '#state/use-page-search.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
-const SpreadDialog = lazy(async () => ({ default: (await import('./spread-dialog')).SpreadDialog }));
+const SpreadDialog = lazy(async () => ({ default: (await import('./spread-dialog.tsx')).SpreadDialog }));
 
 const search = v.object({ open: searchText('') });
 

@@ -1,16 +1,16 @@
 import { useState } from 'react';
-import type { SpreadPlan } from '../../domain/actions/spread/spread';
-import { phaseOfRun } from '../../domain/runs/run';
-import { err } from '../../lib/result';
-import { useEvacuationCluster } from '../../state/actions/use-evacuation';
-import { controlRun, useRuns } from '../../state/actions/use-runs';
-import { useEngine } from '../../state/engine/engine-context';
-import { Notice } from '../../ui/notice';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { RunDialog } from '../run-dialog';
-import { SpreadPlanView, SpreadProgress } from './spread-views';
-import { useSpreadPlan } from './use-spread-plan';
+import type { SpreadPlan } from '#domain/actions/spread/spread.ts';
+import { phaseOfRun } from '#domain/runs/run.ts';
+import { err } from '#lib/result.ts';
+import { useEvacuationCluster } from '#state/actions/use-evacuation.ts';
+import { controlRun, useRuns } from '#state/actions/use-runs.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { RunDialog } from '#flows/run-dialog.tsx';
+import { SpreadPlanView, SpreadProgress } from './spread-views.tsx';
+import { useSpreadPlan } from './use-spread-plan.ts';
 
 /** The plan that evens out the replicas, and then its run, whichever page has started that. */
 export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {

@@ -1,19 +1,19 @@
-import { bytesOfReplica, maxReplicaMoves, replicaLoads, type SpreadPlan } from '../../domain/actions/spread/spread';
-import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
-import { leaderOf } from '../../domain/actions/preconditions/group';
-import { isStepDone, phaseOfRun, type Run, type RunStep } from '../../domain/runs/run';
-import { compareNames } from '../../lib/compare-names';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useRows } from '../../state/engine/use-topic';
-import { formatBytes, formatCount } from '../../text/format';
-import { joinFacts, withLabel } from '../../text/locale';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { stepStatus } from '../../widgets/step-status';
-import { StreamPath } from '../bulk/bulk-rows';
-import { StreamsAtRisk, StreamsOnDetour } from '../copy-risk-notices';
+import { bytesOfReplica, maxReplicaMoves, replicaLoads, type SpreadPlan } from '#domain/actions/spread/spread.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { leaderOf } from '#domain/actions/preconditions/group.ts';
+import { isStepDone, phaseOfRun, type Run, type RunStep } from '#domain/runs/run.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { joinFacts, withLabel } from '#text/locale.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { stepStatus } from '#widgets/step-status.ts';
+import { StreamPath } from '#flows/bulk/bulk-rows.tsx';
+import { StreamsAtRisk, StreamsOnDetour } from '#flows/copy-risk-notices.tsx';
 
 const row = 'flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5';
 

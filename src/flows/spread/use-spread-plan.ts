@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { planSpread, type SpreadPlan } from '../../domain/actions/spread/spread';
-import { blockersOf } from '../../domain/actions/maintenance/blockers';
-import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useRow } from '../../state/engine/use-topic';
-import { useLevel } from '../../state/sign-in/use-level';
-import { describeBlocker } from '../../text/blocker-text';
-import { useTranslation } from '../../ui/translate';
+import { planSpread, type SpreadPlan } from '#domain/actions/spread/spread.ts';
+import { blockersOf } from '#domain/actions/maintenance/blockers.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useRow } from '#state/engine/use-topic.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { describeBlocker } from '#text/blocker-text.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** The plan stays as it is while someone reads it, unless a server comes or goes. */
 export function useSpreadPlan(cluster: EvacuationCluster | null) {

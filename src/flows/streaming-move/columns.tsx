@@ -1,11 +1,11 @@
-import { hidesChannel } from '../../domain/streaming/move/hindrances';
-import type { ChannelProgress, MovedDurable } from '../../domain/streaming/move/move';
-import { compareNames } from '../../lib/compare-names';
-import type { Column } from '../../ui/data-table/column';
-import type { Translate } from '../../ui/translate';
-import { figureColumn } from '../../widgets/figure-column';
-import { nameCell } from '../../widgets/name-cell';
-import { describeOwner } from './move-text';
+import { hidesChannel } from '#domain/streaming/move/hindrances.ts';
+import type { ChannelProgress, MovedDurable } from '#domain/streaming/move/move.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Translate } from '#ui/translate.ts';
+import { figureColumn } from '#widgets/figure-column.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { describeOwner } from './move-text.ts';
 
 const nameKinds = { channel: 'subject', stream: 'stream', durable: 'other', consumer: 'consumer' } as const;
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { MoveFailure } from '../../state/actions/use-move';
-import { Notice } from '../../ui/notice';
-import type { Tone } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { nameList } from '../../text/name-list';
-import { describeMoveFailure } from './move-text';
+import type { MoveFailure } from '#state/actions/use-move.ts';
+import { Notice } from '#ui/notice.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { nameList } from '#text/name-list.ts';
+import { describeMoveFailure } from './move-text.ts';
 
 export const maxNamesShown = 6;
 const maxNotices = 5;

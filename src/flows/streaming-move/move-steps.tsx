@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { Check } from 'lucide-react';
-import { useTranslation } from '../../ui/translate';
+import { useTranslation } from '#ui/translate.ts';
 
 const steps = ['plan', 'copy', 'switch', 'report'] as const;
 export type MoveStep = (typeof steps)[number];

@@ -4,16 +4,16 @@ import type {
   MoveCaveat,
   MoveTrouble,
   SwitchHindrance,
-} from '../../domain/streaming/move/move';
-import type { ChannelLimits } from '../../domain/streaming/system/channel';
-import type { MoveFailure } from '../../state/actions/use-move';
-import { formatBytes, formatDuration } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinFacts, joinSentences } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { describeOutcome } from '../../widgets/command-text';
-import { describeQueryFailure } from '../account/failure-text';
-import { nameList } from '../../text/name-list';
+} from '#domain/streaming/move/move.ts';
+import type { ChannelLimits } from '#domain/streaming/system/channel.ts';
+import type { MoveFailure } from '#state/actions/use-move.ts';
+import { formatBytes, formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts, joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeOutcome } from '#widgets/command-text.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
+import { nameList } from '#text/name-list.ts';
 
 const maxClientsShown = 50;
 

@@ -1,15 +1,15 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { MoveChoices, MovePlan } from '../../domain/streaming/move/move';
-import type { PolledPlan } from '../../state/actions/use-move';
-import { Button } from '../../ui/button';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { ChannelNotices, FailureNotice } from './move-notices';
-import { describeCaveat, describeObstacle } from './move-text';
-import { PlannedChannels, PlannedDurables } from './plan-tables';
-import { StartPanel } from './start-panel';
-import { TargetFields } from './target-fields';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { MoveChoices, MovePlan } from '#domain/streaming/move/move.ts';
+import type { PolledPlan } from '#state/actions/use-move.ts';
+import { Button } from '#ui/button.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ChannelNotices, FailureNotice } from './move-notices.tsx';
+import { describeCaveat, describeObstacle } from './move-text.ts';
+import { PlannedChannels, PlannedDurables } from './plan-tables.tsx';
+import { StartPanel } from './start-panel.tsx';
+import { TargetFields } from './target-fields.tsx';
 
 interface PlanStepProps {
   readonly cluster: ClusterRow;

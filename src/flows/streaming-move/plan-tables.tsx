@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import type { ChannelPlan, ConsumerPlan, MovePlan } from '../../domain/streaming/move/move';
-import { formatCount, formatDuration } from '../../text/format';
-import { joinFacts } from '../../text/locale';
-import type { Column } from '../../ui/data-table/column';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { figureColumn } from '../../widgets/figure-column';
-import { Status } from '../../widgets/status';
-import { channelColumns, channelKey, channelText, durableColumns, durableKey, durableText } from './columns';
-import { describeLimits } from './move-text';
-import { TablePanel } from './table-panel';
+import type { ChannelPlan, ConsumerPlan, MovePlan } from '#domain/streaming/move/move.ts';
+import { formatCount, formatDuration } from '#text/format.ts';
+import { joinFacts } from '#text/locale.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { figureColumn } from '#widgets/figure-column.tsx';
+import { Status } from '#widgets/status.tsx';
+import { channelColumns, channelKey, channelText, durableColumns, durableKey, durableText } from './columns.tsx';
+import { describeLimits } from './move-text.ts';
+import { TablePanel } from './table-panel.tsx';
 
 interface PlannedChannelsProps {
   readonly plan: MovePlan;

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import { isPassing } from '../../domain/streaming/move/hindrances';
-import type { ChannelProgress } from '../../domain/streaming/move/move';
-import type { Column } from '../../ui/data-table/column';
-import type { Tone } from '../../ui/tone';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { figureColumn } from '../../widgets/figure-column';
-import { Status } from '../../widgets/status';
-import { channelColumns, channelKey, channelText, leftOf, sequenceColumn } from './columns';
-import { TablePanel } from './table-panel';
+import { isPassing } from '#domain/streaming/move/hindrances.ts';
+import type { ChannelProgress } from '#domain/streaming/move/move.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { figureColumn } from '#widgets/figure-column.tsx';
+import { Status } from '#widgets/status.tsx';
+import { channelColumns, channelKey, channelText, leftOf, sequenceColumn } from './columns.tsx';
+import { TablePanel } from './table-panel.tsx';
 
 export function ProgressTable({ channels }: { readonly channels: readonly ChannelProgress[] }) {
   const { t } = useTranslation();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { englishTranslator } from '../../testing/messages';
-import { choices, moved } from '../../testing/streaming-move';
-import { reportJson, reportMarkdown, type SavedReport } from './report-files';
+import { englishTranslator } from '#testing/messages.ts';
+import { choices, moved } from '#testing/streaming-move.tsx';
+import { reportJson, reportMarkdown, type SavedReport } from './report-files.ts';
 
 function savedWith(name: string): SavedReport {
   const durable = { consumer: 'invoices', durable: name, clientId: 'billing', queue: null };

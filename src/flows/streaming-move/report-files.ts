@@ -1,10 +1,10 @@
-import type { MovedChannel, MovedDurable, MoveReport } from '../../domain/streaming/move/move';
-import { printable } from '../../lib/plain-json';
-import { literal } from '../../text/literal';
-import { formatList, formatNumber, joinFacts, withLabel } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { sumOf } from './columns';
-import { describeOwner } from './move-text';
+import type { MovedChannel, MovedDurable, MoveReport } from '#domain/streaming/move/move.ts';
+import { printable } from '#lib/plain-json.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, formatNumber, joinFacts, withLabel } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { sumOf } from './columns.tsx';
+import { describeOwner } from './move-text.ts';
 
 /** A report as it is saved. */
 export interface SavedReport {

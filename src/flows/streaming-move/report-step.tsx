@@ -1,19 +1,19 @@
-import type { MovePlan, MoveReport } from '../../domain/streaming/move/move';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { StatRow } from '../../ui/key-values';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { saveFile } from '../../ui/save-file';
-import { useTranslation } from '../../ui/translate';
-import { currentTime } from '../../ui/use-now';
-import { nameList } from '../../text/name-list';
-import { sumOf } from './columns';
-import { maxNamesShown } from './move-notices';
-import { isProven, reportJson, reportMarkdown } from './report-files';
-import { MovedChannels, MovedDurables } from './report-tables';
+import type { MovePlan, MoveReport } from '#domain/streaming/move/move.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { StatRow } from '#ui/key-values.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { saveFile } from '#ui/save-file.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { nameList } from '#text/name-list.ts';
+import { sumOf } from './columns.tsx';
+import { maxNamesShown } from './move-notices.tsx';
+import { isProven, reportJson, reportMarkdown } from './report-files.ts';
+import { MovedChannels, MovedDurables } from './report-tables.tsx';
 
 interface ReportStepProps {
   readonly report: MoveReport;

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import type { MovedChannel, MovedDurable, MoveReport } from '../../domain/streaming/move/move';
-import type { Column } from '../../ui/data-table/column';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { figureColumn } from '../../widgets/figure-column';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { channelColumns, channelKey, channelText, durableColumns, durableKey, durableText } from './columns';
-import { isProven, sequencesOf } from './report-files';
-import { TablePanel } from './table-panel';
+import type { MovedChannel, MovedDurable, MoveReport } from '#domain/streaming/move/move.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { figureColumn } from '#widgets/figure-column.tsx';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { channelColumns, channelKey, channelText, durableColumns, durableKey, durableText } from './columns.tsx';
+import { isProven, sequencesOf } from './report-files.ts';
+import { TablePanel } from './table-panel.tsx';
 
 export function MovedChannels({ report }: { readonly report: MoveReport }) {
   const { t } = useTranslation();

@@ -1,19 +1,19 @@
 // @vitest-environment jsdom
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { addMessages } from '../../app/i18n/start';
-import { accountId } from '../../domain/base/ids';
-import { readConsumerMark, readStreamMark } from '../../domain/streaming/move/marks';
-import type { MovedDurable } from '../../domain/streaming/move/move';
-import { queries } from '../../state/engine/queries';
-import { loadEnglishMessages } from '../../testing/messages';
-import stored from '../../testing/second-release/local-storage.json';
-import released from '../../testing/second-release/streaming-move.json';
-import { showMove } from '../../testing/streaming-move';
-import { stubWindowSize } from '../../testing/window-size';
-import { streamingMessages } from '../../text/catalogues/streaming-messages';
-import { reportJson } from './report-files';
-import { StreamingMove } from './streaming-move';
+import { addMessages } from '#app/i18n/start.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { readConsumerMark, readStreamMark } from '#domain/streaming/move/marks.ts';
+import type { MovedDurable } from '#domain/streaming/move/move.ts';
+import { queries } from '#state/engine/queries.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import stored from '#testing/second-release/local-storage.json';
+import released from '#testing/second-release/streaming-move.json';
+import { showMove } from '#testing/streaming-move.tsx';
+import { stubWindowSize } from '#testing/window-size.ts';
+import { streamingMessages } from '#text/catalogues/streaming-messages.ts';
+import { reportJson } from './report-files.ts';
+import { StreamingMove } from './streaming-move.tsx';
 
 afterEach(() => {
   cleanup();

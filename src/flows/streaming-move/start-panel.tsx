@@ -1,18 +1,18 @@
-import { stopsCopy } from '../../domain/streaming/move/hindrances';
-import type { ChannelPlan, MovePlan } from '../../domain/streaming/move/move';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { formatBytes } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinSentences } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Message } from '../../ui/message';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { GuardedButton } from '../guard/guarded-button';
-import { sumOf } from './columns';
-import { FailureNotice } from './move-notices';
-import { useMoveRequest } from './use-move-request';
+import { stopsCopy } from '#domain/streaming/move/hindrances.ts';
+import type { ChannelPlan, MovePlan } from '#domain/streaming/move/move.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Message } from '#ui/message.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { sumOf } from './columns.tsx';
+import { FailureNotice } from './move-notices.tsx';
+import { useMoveRequest } from './use-move-request.ts';
 
 interface StartPanelProps {
   readonly plan: MovePlan;

@@ -2,9 +2,9 @@
 import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { addMessages } from '../../app/i18n/start';
-import { queries } from '../../state/engine/queries';
-import { loadEnglishMessages } from '../../testing/messages';
+import { addMessages } from '#app/i18n/start.ts';
+import { queries } from '#state/engine/queries.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
 import {
   choices,
   listed,
@@ -14,10 +14,10 @@ import {
   running,
   showMove,
   type FakeMove,
-} from '../../testing/streaming-move';
-import { stubWindowSize } from '../../testing/window-size';
-import { streamingMessages } from '../../text/catalogues/streaming-messages';
-import { StreamingMove } from './streaming-move';
+} from '#testing/streaming-move.tsx';
+import { stubWindowSize } from '#testing/window-size.ts';
+import { streamingMessages } from '#text/catalogues/streaming-messages.ts';
+import { StreamingMove } from './streaming-move.tsx';
 
 beforeAll(async () => {
   stubWindowSize();

@@ -1,13 +1,13 @@
-import type { MoveRun } from '../../domain/streaming/move/move';
-import type { ChannelList } from '../../domain/streaming/system/system';
-import { formatAge } from '../../text/format';
-import { Mark } from '../../ui/mark';
-import type { Translate } from '../../ui/translate';
-import { useTranslation } from '../../ui/translate';
-import { nameList } from '../../text/name-list';
-import { ChannelNotices, maxNamesShown } from './move-notices';
-import { describeObstacle } from './move-text';
-import { quietAfter, useReceiving } from './use-receiving';
+import type { MoveRun } from '#domain/streaming/move/move.ts';
+import type { ChannelList } from '#domain/streaming/system/system.ts';
+import { formatAge } from '#text/format.ts';
+import { Mark } from '#ui/mark.tsx';
+import type { Translate } from '#ui/translate.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { nameList } from '#text/name-list.ts';
+import { ChannelNotices, maxNamesShown } from './move-notices.tsx';
+import { describeObstacle } from './move-text.ts';
+import { quietAfter, useReceiving } from './use-receiving.ts';
 
 /** Something that must be true at the switch. `open`: what is not so yet; `null` if that is unknown. */
 export interface SwitchCheck {

@@ -1,18 +1,18 @@
 import { useState } from 'react';
-import type { MoveRun } from '../../domain/streaming/move/move';
-import type { ChannelList } from '../../domain/streaming/system/system';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Message } from '../../ui/message';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { GuardedButton } from '../guard/guarded-button';
-import { ChannelNotices, FailureNotice } from './move-notices';
-import { describeHindrance, hinderedName } from './move-text';
-import { describeCheck, isMet, SwitchChecklist, useSwitchChecks, type SwitchCheck } from './switch-checklist';
-import { useMoveRequest } from './use-move-request';
+import type { MoveRun } from '#domain/streaming/move/move.ts';
+import type { ChannelList } from '#domain/streaming/system/system.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Message } from '#ui/message.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
+import { ChannelNotices, FailureNotice } from './move-notices.tsx';
+import { describeHindrance, hinderedName } from './move-text.ts';
+import { describeCheck, isMet, SwitchChecklist, useSwitchChecks, type SwitchCheck } from './switch-checklist.tsx';
+import { useMoveRequest } from './use-move-request.ts';
 
 /** What must be true before the switch, the button that asks for it, and why the last one was called off. */
 export function SwitchStep({ run, list }: { readonly run: MoveRun; readonly list: ChannelList | null }) {

@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from 'react';
-import { formatNumber } from '../../text/locale';
-import type { Sort } from '../../ui/data-table/column';
-import { DataTable, type DataTableProps } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { TextField } from '../../ui/field';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
+import { formatNumber } from '#text/locale.ts';
+import type { Sort } from '#ui/data-table/column.ts';
+import { DataTable, type DataTableProps } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { TextField } from '#ui/field.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Up to this many rows are taken in at a glance. */
 const maxUnfiltered = 12;

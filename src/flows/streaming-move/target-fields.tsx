@@ -1,11 +1,11 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import { accountId, domainName } from '../../domain/base/ids';
-import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
-import type { MoveChoices } from '../../domain/streaming/move/move';
-import { Select, TextField } from '../../ui/field';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { AccountChoice } from '../wizard/stream/account-choice';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
+import type { MoveChoices } from '#domain/streaming/move/move.ts';
+import { Select, TextField } from '#ui/field.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountChoice } from '#flows/wizard/stream/account-choice.tsx';
 
 interface TargetFieldsProps {
   readonly cluster: ClusterRow;

@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { accountId, domainName } from '../../domain/base/ids';
-import type { MoveChoices } from '../../domain/streaming/move/move';
-import { preferences } from '../../lib/storage';
-import { useAccountAccess } from '../../state/account/use-access';
-import { useRuns } from '../../state/actions/use-runs';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import type { MoveChoices } from '#domain/streaming/move/move.ts';
+import { preferences } from '#lib/storage.ts';
+import { useAccountAccess } from '#state/account/use-access.ts';
+import { useRuns } from '#state/actions/use-runs.ts';
 
 const stored = v.pipe(
   v.string(),

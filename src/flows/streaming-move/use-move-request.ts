@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { MoveRequest } from '../../domain/streaming/move/move';
-import { useControlMove, type MoveFailure } from '../../state/actions/use-move';
-import { useTranslation } from '../../ui/translate';
+import type { MoveRequest } from '#domain/streaming/move/move.ts';
+import { useControlMove, type MoveFailure } from '#state/actions/use-move.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 interface MoveRequestState {
   readonly send: (request: MoveRequest) => void;

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { ChannelList } from '../../domain/streaming/system/system';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ChannelList } from '#domain/streaming/system/system.ts';
 
 /** How long a channel must have kept its last sequence to count as quiet. */
 export const quietAfter: DurationMs = 5000;

@@ -1,16 +1,16 @@
-import { rebuildOf } from '../../domain/actions/commands/rebuild';
-import { leaderOf } from '../../domain/actions/preconditions/group';
-import { preferredSince } from '../../domain/actions/preconditions/min-versions';
-import type { StreamKey } from '../../domain/base/ids';
-import { isAtLeast } from '../../domain/base/version';
-import { rebuildSource, type Comparison } from '../../domain/cluster/verification/comparison';
-import { useServers } from '../../state/cluster/use-rows';
-import { useStream } from '../../state/cluster/use-streams';
-import { literal } from '../../text/literal';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { CommandButton } from '../command-button';
-import { useOpenCommand } from '../open-command';
+import { rebuildOf } from '#domain/actions/commands/rebuild.ts';
+import { leaderOf } from '#domain/actions/preconditions/group.ts';
+import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import { rebuildSource, type Comparison } from '#domain/cluster/verification/comparison.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { literal } from '#text/literal.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { CommandButton } from '#flows/command-button.tsx';
+import { useOpenCommand } from '#flows/open-command.ts';
 
 interface RepairOfferProps {
   readonly stream: StreamKey;

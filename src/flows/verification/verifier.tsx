@@ -1,12 +1,12 @@
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { verdictOf, type StreamVerification } from '../../domain/runs/verification';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useVerifications } from '../../state/cluster/use-verifications';
-import { useMay } from '../../state/sign-in/use-person';
-import { Name } from '../../widgets/name';
-import { VerificationStatus, VerificationTally } from '../../widgets/verification';
-import { RepairOffer } from './repair-offer';
-import { VerifyControls } from './verify-controls';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { verdictOf, type StreamVerification } from '#domain/runs/verification.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useVerifications } from '#state/cluster/use-verifications.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { Name } from '#widgets/name.tsx';
+import { VerificationStatus, VerificationTally } from '#widgets/verification.tsx';
+import { RepairOffer } from './repair-offer.tsx';
+import { VerifyControls } from './verify-controls.tsx';
 
 export interface VerifierProps {
   readonly streams: readonly StreamKey[];

@@ -1,17 +1,17 @@
 import { useState } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import { phaseOfRun } from '../../domain/runs/run';
-import { defaultReadRate, type Hindrance, type StreamVerification } from '../../domain/runs/verification';
-import { controlRun, useRuns } from '../../state/actions/use-runs';
-import { useEngine } from '../../state/engine/engine-context';
-import { useMayRun } from '../../state/sign-in/use-person';
-import { joinSentences } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { CheckField } from '../../ui/choice-field';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { MissingAccess } from '../access/missing-access';
-import { GuardedButton } from '../guard/guarded-button';
+import { streamPlace } from '#domain/base/ids.ts';
+import { phaseOfRun } from '#domain/runs/run.ts';
+import { defaultReadRate, type Hindrance, type StreamVerification } from '#domain/runs/verification.ts';
+import { controlRun, useRuns } from '#state/actions/use-runs.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useMayRun } from '#state/sign-in/use-person.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { CheckField } from '#ui/choice-field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { GuardedButton } from '#flows/guard/guarded-button.tsx';
 
 interface VerifyControlsProps {
   readonly all: readonly StreamVerification[];

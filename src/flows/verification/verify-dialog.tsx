@@ -1,8 +1,8 @@
-import { defaultReadRate } from '../../domain/runs/verification';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { useTranslation } from '../../ui/translate';
-import { Verifier, type VerifierProps } from './verifier';
+import { defaultReadRate } from '#domain/runs/verification.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Verifier, type VerifierProps } from './verifier.tsx';
 
 export function VerifyDialog({ onClose, ...order }: VerifierProps & { readonly onClose: () => void }) {
   const { t } = useTranslation();

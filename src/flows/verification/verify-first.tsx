@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { Plan } from '../../domain/actions/commands/command';
-import { useVerifications } from '../../state/cluster/use-verifications';
-import type { StreamKey } from '../../domain/base/ids';
-import { useTranslation } from '../../ui/translate';
-import { Verifier } from './verifier';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { useVerifications } from '#state/cluster/use-verifications.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Verifier } from './verifier.tsx';
 
 /** Offers a verification before plans that discard replicas, and shows the one that has stopped a plan. */
 export function VerifyFirst({ plans }: { readonly plans: readonly Plan[] }) {

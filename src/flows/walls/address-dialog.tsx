@@ -1,17 +1,17 @@
 import { Download } from 'lucide-react';
-import { shellArgument } from '../../domain/base/shell';
-import { wallAddress, wallCodeLifetime, type ChangedWall } from '../../domain/session/access/walls';
-import { wallChanges } from '../../state/service/use-walls';
-import { literal } from '../../text/literal';
-import { currentLanguage } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { CodeBlock } from '../../ui/code-block';
-import { Dialog } from '../../ui/dialog';
-import { savedName, saveFile } from '../../ui/save-file';
-import { useTranslation } from '../../ui/translate';
-import { LoopbackNotice } from './loopback-notice';
-import { tokenFile } from './token-file';
-import { useWallChange } from './use-wall-change';
+import { shellArgument } from '#domain/base/shell.ts';
+import { wallAddress, wallCodeLifetime, type ChangedWall } from '#domain/session/access/walls.ts';
+import { wallChanges } from '#state/service/use-walls.ts';
+import { literal } from '#text/literal.ts';
+import { currentLanguage } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { savedName, saveFile } from '#ui/save-file.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { LoopbackNotice } from './loopback-notice.tsx';
+import { tokenFile } from './token-file.ts';
+import { useWallChange } from './use-wall-change.tsx';
 
 /** A wall's address and its token file. Without a code, the address is for a browser that has opened the wall before. */
 export function AddressDialog({ wall, code, onClose }: ChangedWall & { readonly onClose: () => void }) {

@@ -1,5 +1,5 @@
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Warns of an address that no other machine can open. */
 export function LoopbackNotice({ address }: { readonly address: string }) {

@@ -1,15 +1,15 @@
 import { useState, type ComponentType } from 'react';
-import { wallLimits, type ChangedWall, type ListedWall } from '../../domain/session/access/walls';
-import { wallChanges } from '../../state/service/use-walls';
-import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import { defaultWallSettings, readWallSettings, wallQuery } from '../../widgets/wall/wall-settings';
-import { AddressDialog } from './address-dialog';
-import { useWallChange } from './use-wall-change';
-import { WallList } from './wall-list';
-import { WallSetup, type WallFrameProps } from './wall-setup';
+import { wallLimits, type ChangedWall, type ListedWall } from '#domain/session/access/walls.ts';
+import { wallChanges } from '#state/service/use-walls.ts';
+import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { defaultWallSettings, readWallSettings, wallQuery } from '#widgets/wall/wall-settings.ts';
+import { AddressDialog } from './address-dialog.tsx';
+import { useWallChange } from './use-wall-change.tsx';
+import { WallList } from './wall-list.tsx';
+import { WallSetup, type WallFrameProps } from './wall-setup.tsx';
 
 interface FormProps {
   readonly Frame: ComponentType<WallFrameProps>;

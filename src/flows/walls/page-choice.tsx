@@ -1,9 +1,9 @@
 import { ArrowUp } from 'lucide-react';
 import { useState } from 'react';
-import { withLabel } from '../../text/locale';
-import { IconButton } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { wallPages, type WallPage, type WallSettings } from '../../widgets/wall/wall-settings';
+import { withLabel } from '#text/locale.ts';
+import { IconButton } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { wallPages, type WallPage, type WallSettings } from '#widgets/wall/wall-settings.ts';
 
 interface PageChoiceProps {
   readonly pages: WallSettings['pages'];

@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import { formatShare } from '../../text/format';
-import { formatNumber, languageName, languages, withUnit } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Select, TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import { scaleRange, suggestedScale, type WallSettings } from '../../widgets/wall/wall-settings';
+import { formatShare } from '#text/format.ts';
+import { formatNumber, languageName, languages, withUnit } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { scaleRange, suggestedScale, type WallSettings } from '#widgets/wall/wall-settings.ts';
 
 interface SettingsFieldsProps {
   readonly settings: WallSettings;

@@ -1,8 +1,8 @@
 import { useState, type ReactNode } from 'react';
-import { wallLimits, type ChangedWall } from '../../domain/session/access/walls';
-import type { WallChange, WallsFailure } from '../../state/service/use-walls';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import { wallLimits, type ChangedWall } from '#domain/session/access/walls.ts';
+import type { WallChange, WallsFailure } from '#state/service/use-walls.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface WallChangeState {
   /** Resolves with `null` after a failure. */

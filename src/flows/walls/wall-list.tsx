@@ -1,19 +1,19 @@
 import { useState } from 'react';
-import { provisionedWall, type ChangedWall, type ListedWall } from '../../domain/session/access/walls';
-import { useWalls, wallChanges } from '../../state/service/use-walls';
-import { literal } from '../../text/literal';
-import { formatMoment, joinFacts } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { Mark } from '../../ui/mark';
-import { Message } from '../../ui/message';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import type { Tone } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { Name } from '../../widgets/name';
-import { useWallChange } from './use-wall-change';
+import { provisionedWall, type ChangedWall, type ListedWall } from '#domain/session/access/walls.ts';
+import { useWalls, wallChanges } from '#state/service/use-walls.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment, joinFacts } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { Message } from '#ui/message.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { Name } from '#widgets/name.tsx';
+import { useWallChange } from './use-wall-change.tsx';
 
 interface WallListProps {
   readonly onEdit: (wall: ListedWall) => void;

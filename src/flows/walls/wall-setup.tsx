@@ -1,10 +1,10 @@
 import { useState, type ComponentType, type ReactNode } from 'react';
-import { Panel } from '../../ui/panel';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { wallQuery, type WallPage, type WallSettings } from '../../widgets/wall/wall-settings';
-import { PageChoice } from './page-choice';
-import { SettingsFields } from './settings-fields';
+import { Panel } from '#ui/panel.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { wallQuery, type WallPage, type WallSettings } from '#widgets/wall/wall-settings.ts';
+import { PageChoice } from './page-choice.tsx';
+import { SettingsFields } from './settings-fields.tsx';
 
 export interface WallFrameProps {
   /** The settings, as in the wall's address. */

@@ -1,14 +1,14 @@
 import { useState, type ComponentType } from 'react';
-import { wallAddress } from '../../domain/session/access/walls';
-import { engineHome } from '../../state/engine/engine-home';
-import { useMay } from '../../state/sign-in/use-person';
-import { CodeBlock } from '../../ui/code-block';
-import { Page } from '../../ui/page';
-import { useTranslation } from '../../ui/translate';
-import { defaultWallSettings, wallQuery } from '../../widgets/wall/wall-settings';
-import { LoopbackNotice } from './loopback-notice';
-import { ManagedWalls } from './managed-walls';
-import { WallSetup, type WallFrameProps } from './wall-setup';
+import { wallAddress } from '#domain/session/access/walls.ts';
+import { engineHome } from '#state/engine/engine-home.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { defaultWallSettings, wallQuery } from '#widgets/wall/wall-settings.ts';
+import { LoopbackNotice } from './loopback-notice.tsx';
+import { ManagedWalls } from './managed-walls.tsx';
+import { WallSetup, type WallFrameProps } from './wall-setup.tsx';
 
 export interface WallsScreenProps {
   /** Draws the wall. */

@@ -1,13 +1,13 @@
-import { deepEqual } from '../../domain/base/equality';
-import { isInteger } from '../../domain/config/schema/config';
-import type { Shape } from '../../domain/config/schema/field';
-import { isRecord } from '../../lib/is-record';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, joinFacts, withLabel } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import type { FormTexts } from './form/form-texts';
-import { describeBytes, describeDuration } from './form/read-back';
+import { deepEqual } from '#domain/base/equality.ts';
+import { isInteger } from '#domain/config/schema/config.ts';
+import type { Shape } from '#domain/config/schema/field.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts, withLabel } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from './form/form-texts.ts';
+import { describeBytes, describeDuration } from './form/read-back.ts';
 
 /** Formats a configuration value for lists of differences. */
 export function describeConfigValue(

@@ -1,11 +1,11 @@
-import type { ChangeMark } from '../../domain/config/schema/diff';
-import type { ConfigFields } from '../../domain/config/schema/field';
-import { Mark } from '../../ui/mark';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { describeConfigValue } from './config-value-text';
-import { FieldTable } from './field-table';
-import type { FormTexts } from './form/form-texts';
+import type { ChangeMark } from '#domain/config/schema/diff.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { describeConfigValue } from './config-value-text.ts';
+import { FieldTable } from './field-table.tsx';
+import type { FormTexts } from './form/form-texts.ts';
 
 /** A field that differs from its previous value or its default. */
 interface Difference {

@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { accountId, domainName } from '../../domain/base/ids';
-import { loadEnglishMessages } from '../../testing/messages';
-import { ExportsPanel } from './exports-panel';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { ExportsPanel } from './exports-panel.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

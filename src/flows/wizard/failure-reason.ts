@@ -1,8 +1,8 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { OpError } from '../../domain/session/access/errors';
-import { literal, shorten } from '../../text/literal';
-import type { Translate } from '../../ui/translate';
-import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { literal, shorten } from '#text/literal.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeOverBudget, describeServiceRefusal } from '#widgets/service-refusal.ts';
 
 /** Why a request failed, as a complete sentence. */
 export function failureReasonText(t: Translate, failure: AccountQueryFailure | OpError): string {

@@ -1,8 +1,8 @@
-import type { Asset, ImportFault } from '../../domain/config/form/import-config';
-import type { InvalidField } from '../../domain/config/schema/read';
-import { literal, shorten } from '../../text/literal';
-import { formatList, formatNumber, joinSentences } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
+import type { Asset, ImportFault } from '#domain/config/form/import-config.ts';
+import type { InvalidField } from '#domain/config/schema/read.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList, formatNumber, joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** The CLI command that prints an asset's configuration as JSON. */
 export const infoCommand: Readonly<Record<Asset, string>> = {

@@ -1,10 +1,10 @@
 import { useRouter, type RouterHistory } from '@tanstack/react-router';
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
-import { consumerKey, type ConsumerName, type StreamKey } from '../../domain/base/ids';
-import { useConsumer, useConsumers, useStream } from '../../state/cluster/use-streams';
-import { useTellNextScreen } from '../../state/next-screen';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { consumerKey, type ConsumerName, type StreamKey } from '#domain/base/ids.ts';
+import { useConsumer, useConsumers, useStream } from '#state/cluster/use-streams.ts';
+import { useTellNextScreen } from '#state/next-screen.tsx';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** What a wizard creates, and the screen that shows it. */
 export interface CreatedAsset {

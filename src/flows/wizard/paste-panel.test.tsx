@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { ImportedConfig } from '../../domain/config/form/import-config';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../testing/messages';
-import { PastePanel } from './paste-panel';
+import type { ImportedConfig } from '#domain/config/form/import-config.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { PastePanel } from './paste-panel.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -6,19 +6,19 @@ import {
   type ConfigFor,
   type ImportedConfig,
   type ImportFault,
-} from '../../domain/config/form/import-config';
-import { maxConfigTextLength } from '../../domain/config/schema/json-text';
-import { err, ok, type Result } from '../../lib/result';
-import { unicodeText } from '../../lib/unicode-text';
-import { useKeptState } from '../../state/stored/kept-input';
-import { fullName } from '../../text/name-label';
-import { Button } from '../../ui/button';
-import { CheckField } from '../../ui/choice-field';
-import { TextArea } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { describeImportFault, infoCommand, pathsText } from './import-fault-text';
+} from '#domain/config/form/import-config.ts';
+import { maxConfigTextLength } from '#domain/config/schema/json-text.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
+import { useKeptState } from '#state/stored/kept-input.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { CheckField } from '#ui/choice-field.tsx';
+import { TextArea } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeImportFault, infoCommand, pathsText } from './import-fault-text.ts';
 
 interface PastePanelProps<What extends Asset> {
   readonly what: What;

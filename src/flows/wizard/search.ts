@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { searchChoice } from '../../state/use-page-search';
-import { createSteps, plainSteps } from './steps';
+import { searchChoice } from '#state/use-page-search.ts';
+import { createSteps, plainSteps } from './steps.tsx';
 
 /**
  * Names can be 255 bytes long, and account names longer.

@@ -1,17 +1,17 @@
 import { useState, type ReactNode } from 'react';
-import type { Command, Outcome } from '../../domain/actions/commands/command';
-import type { OpError } from '../../domain/session/access/errors';
-import { ok, type Result } from '../../lib/result';
-import { Button } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '../command-run-parts';
-import { ConfirmationFields } from '../confirmation-fields';
-import { useCommandRun } from '../use-command-run';
-import { OpenCreated, type CreatedAsset } from './open-created';
-import { InFooter } from './wizard-footer';
-import type { WizardProgress } from './wizard-form';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '#flows/command-run-parts.tsx';
+import { ConfirmationFields } from '#flows/confirmation-fields.tsx';
+import { useCommandRun } from '#flows/use-command-run.ts';
+import { OpenCreated, type CreatedAsset } from './open-created.tsx';
+import { InFooter } from './wizard-footer.tsx';
+import type { WizardProgress } from './wizard-form.ts';
 
 interface SendPanelProps {
   readonly command: Command;

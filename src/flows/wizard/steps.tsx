@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { useTranslation } from '../../ui/translate';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Everyone takes the first two. The others are detours. */
 export const createSteps = ['essentials', 'review', 'more', 'start'] as const;

@@ -1,8 +1,8 @@
-import type { SinceRelease } from '../../domain/config/schema/field';
-import { supportsRelease } from '../../domain/config/schema/release';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { useFormFrame } from './form/frame';
+import type { SinceRelease } from '#domain/config/schema/field.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useFormFrame } from './form/frame.tsx';
 
 /** A template as offered to the user. */
 export interface TemplateCard {

@@ -1,8 +1,8 @@
-import type { UnknownField } from '../../domain/config/schema/read';
-import { Button } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { pathsText } from './import-fault-text';
+import type { UnknownField } from '#domain/config/schema/read.ts';
+import { Button } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { pathsText } from './import-fault-text.ts';
 
 interface UnknownFieldsNoticeProps {
   readonly unknown: readonly UnknownField[];

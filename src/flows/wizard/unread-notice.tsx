@@ -1,11 +1,11 @@
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { AccountId } from '../../domain/base/ids';
-import type { OpError } from '../../domain/session/access/errors';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { AccountSignIn } from '../access/account-sign-in';
-import { isAccessFailure } from '../blocked';
-import { failureReasonText } from './failure-reason';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountSignIn } from '#flows/access/account-sign-in.tsx';
+import { isAccessFailure } from '#flows/blocked.ts';
+import { failureReasonText } from './failure-reason.ts';
 
 interface UnreadNoticeProps {
   readonly failure: AccountQueryFailure | OpError;

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
-import { deepEqual } from '../../domain/base/equality';
-import { forgetDraft, saveDraft, type KeptDraft } from '../../state/stored/saved-drafts';
-import { currentTime } from '../../ui/use-now';
+import { deepEqual } from '#domain/base/equality.ts';
+import { forgetDraft, saveDraft, type KeptDraft } from '#state/stored/saved-drafts.ts';
+import { currentTime } from '#ui/use-now.ts';
 
 /**
  * Stores the draft and the time of its last edit across reloads; a `null` `typed` removes it. Writes to the first key

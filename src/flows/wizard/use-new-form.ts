@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import { deepEqual } from '../../domain/base/equality';
-import { draftsOf, readDrafts, restoreDrafts, type Drafts } from '../../domain/config/form/draft';
-import type { ConfigFields } from '../../domain/config/schema/field';
-import type { UnknownField } from '../../domain/config/schema/read';
-import { isRecord } from '../../lib/is-record';
-import { forgetDraft, loadSavedDraft, type DraftKeys, type KeptDraft } from '../../state/stored/saved-drafts';
-import { currentTime } from '../../ui/use-now';
-import { useDraftPersistence } from './use-draft-persistence';
-import type { InitialConfig, WizardForm } from './wizard-form';
+import { deepEqual } from '#domain/base/equality.ts';
+import { draftsOf, readDrafts, restoreDrafts, type Drafts } from '#domain/config/form/draft.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import type { UnknownField } from '#domain/config/schema/read.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { forgetDraft, loadSavedDraft, type DraftKeys, type KeptDraft } from '#state/stored/saved-drafts.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { useDraftPersistence } from './use-draft-persistence.ts';
+import type { InitialConfig, WizardForm } from './wizard-form.ts';
 
 export interface NewForm<F extends ConfigFields> extends WizardForm<F> {
   /** Replaces all input. `undo` restores it once. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type * as v from 'valibot';
-import { useCluster } from '../../state/cluster/use-rows';
-import { usePageSearch } from '../../state/use-page-search';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { usePageSearch } from '#state/use-page-search.ts';
 
 type PlaceSchema = v.GenericSchema<
   unknown,

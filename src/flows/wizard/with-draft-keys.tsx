@@ -1,9 +1,9 @@
 import { Fragment, type ReactNode } from 'react';
-import type { DraftKeys } from '../../state/stored/saved-drafts';
-import { useDraftKeys } from '../../state/stored/use-draft-keys';
-import { Page } from '../../ui/page';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
+import type { DraftKeys } from '#state/stored/saved-drafts.ts';
+import { useDraftKeys } from '#state/stored/use-draft-keys.ts';
+import { Page } from '#ui/page.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface WithDraftKeysProps {
   /** The kind of draft and its target within the cluster. Both are part of the released storage format. */

@@ -1,11 +1,11 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { AccountId } from '../../domain/base/ids';
-import { useAccountQuery } from '../../state/account/use-account-query';
-import { Page } from '../../ui/page';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { UnreadNotice } from './unread-notice';
+import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { Page } from '#ui/page.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { UnreadNotice } from './unread-notice.tsx';
 
 interface WithInitialDataProps<Name extends AccountQueryName> extends Omit<AskProps<Name>, 'onFound'> {
   readonly title: string;

@@ -1,10 +1,10 @@
 import { createContext, use, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { withLabel } from '../../text/locale';
-import { Button, ButtonLink } from '../../ui/button';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import type { WizardStep } from './steps';
+import { withLabel } from '#text/locale.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { WizardStep } from './steps.tsx';
 
 /** The footer's element. */
 export const FooterSlot = createContext<HTMLElement | null>(null);

@@ -1,7 +1,7 @@
 import type { UseFormReturn } from 'react-hook-form';
-import type { DraftFault } from '../../domain/config/form/draft';
-import type { ConfigFields, ConfigOf } from '../../domain/config/schema/field';
-import type { UnknownField } from '../../domain/config/schema/read';
+import type { DraftFault } from '#domain/config/form/draft.ts';
+import type { ConfigFields, ConfigOf } from '#domain/config/schema/field.ts';
+import type { UnknownField } from '#domain/config/schema/read.ts';
 
 /** A configuration, plus fields that the console does not know but sends along. */
 export interface InitialConfig<F extends ConfigFields> {

@@ -1,23 +1,23 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
-import type { ConfigFields } from '../../domain/config/schema/field';
-import { Button } from '../../ui/button';
-import { isByKey } from '../../ui/keep-focus';
-import { Message } from '../../ui/message';
-import { Notice } from '../../ui/notice';
-import { offerFocus } from '../../ui/offer-focus';
-import { Page } from '../../ui/page';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { focusField } from './form/focus-field';
-import { FormFrameProvider, type FormFrame } from './form/frame';
-import { FieldGrid, GroupList } from './form/group-list';
-import { fieldOf } from './form/path';
-import { ProblemSummary } from './form/problem-summary';
-import { createSteps, focusStep, plainSteps, StepBar, type WizardStep } from './steps';
-import { FooterSlot, WizardFooter } from './wizard-footer';
-import type { WizardForm } from './wizard-form';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { Button } from '#ui/button.tsx';
+import { isByKey } from '#ui/keep-focus.ts';
+import { Message } from '#ui/message.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { offerFocus } from '#ui/offer-focus.ts';
+import { Page } from '#ui/page.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { focusField } from './form/focus-field.ts';
+import { FormFrameProvider, type FormFrame } from './form/frame.tsx';
+import { FieldGrid, GroupList } from './form/group-list.tsx';
+import { fieldOf } from './form/path.ts';
+import { ProblemSummary } from './form/problem-summary.tsx';
+import { createSteps, focusStep, plainSteps, StepBar, type WizardStep } from './steps.tsx';
+import { FooterSlot, WizardFooter } from './wizard-footer.tsx';
+import type { WizardForm } from './wizard-form.ts';
 
 /** What the screen that opens a wizard decides. */
 export interface WizardScreenProps {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test, tries } from '../../testing/property';
-import { abbreviate } from './abbreviate';
-import { Siblings } from './siblings';
+import { fc, test, tries } from '#testing/property.ts';
+import { abbreviate } from './abbreviate.ts';
+import { Siblings } from './siblings.ts';
 
 const label = (name: string, names: readonly string[], room: number) =>
   abbreviate(name, new Siblings(names), (text) => Array.from(text).length <= room);

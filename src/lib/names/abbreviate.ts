@@ -1,5 +1,5 @@
-import { gap, type Siblings } from './siblings';
-import { wordsByWorth, type NamePart } from './words';
+import { gap, type Siblings } from './siblings.ts';
+import { wordsByWorth, type NamePart } from './words.ts';
 
 type Fits = (label: string) => boolean;
 

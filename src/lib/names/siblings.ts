@@ -1,4 +1,4 @@
-import { eachInSteps, finish, type Steps } from '../steps';
+import { eachInSteps, finish, type Steps } from '#lib/steps.ts';
 
 /** Stands for one or more characters that a label leaves out. */
 export const gap = '…';

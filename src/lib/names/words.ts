@@ -1,4 +1,4 @@
-import type { Siblings } from './siblings';
+import type { Siblings } from './siblings.ts';
 
 /** A stretch of a name, in UTF-16 units. */
 export interface NamePart {

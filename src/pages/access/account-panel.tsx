@@ -1,29 +1,29 @@
-import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
+import type { AdvisoryCoverage } from '#domain/actions/audit/advisory-coverage.ts';
 import {
   isDefaultAccount,
   routeOf,
   type AccessProbe,
   type AccountConnectionInfo,
   type AccountReachability,
-} from '../../domain/session/access/account-route';
-import { accessSnippet, disableAnonymousSnippet, type AccessPart } from '../../domain/session/access/snippet';
-import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
-import { useStatus } from '../../state/engine/use-engine-state';
-import { useFlows } from '../../state/flows';
-import { useLevel } from '../../state/sign-in/use-level';
-import { useMissingRole } from '../../state/sign-in/use-person';
-import { unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatMoment } from '../../text/locale';
-import { CodeBlock } from '../../ui/code-block';
-import { KeyValues } from '../../ui/key-values';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { RouteStatus } from './route-status';
-import { renderPublishPermissions } from './user-panel';
+} from '#domain/session/access/account-route.ts';
+import { accessSnippet, disableAnonymousSnippet, type AccessPart } from '#domain/session/access/snippet.ts';
+import { useAdvisoryCoverage } from '#state/cluster/use-activity.ts';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { useMissingRole } from '#state/sign-in/use-person.ts';
+import { unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment } from '#text/locale.ts';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { RouteStatus } from './route-status.tsx';
+import { renderPublishPermissions } from './user-panel.tsx';
 
 export interface AccountPanelProps {
   readonly reach: AccountReachability;

@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { loadPageMessages, startI18n } from '../../app/i18n/start';
-import { systemUserRecipe } from '../../domain/session/access/recipes';
-import { NextLevelPanel } from './next-level-panel';
+import { loadPageMessages, startI18n } from '#app/i18n/start.ts';
+import { systemUserRecipe } from '#domain/session/access/recipes.ts';
+import { NextLevelPanel } from './next-level-panel.tsx';
 
 beforeAll(() => startI18n().then(loadPageMessages));
 afterEach(cleanup);

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { AccessLevel } from '../../domain/session/access/levels';
+import type { AccessLevel } from '#domain/session/access/levels.ts';
 import {
   monitoringRecipe,
   setupOf,
@@ -7,12 +7,12 @@ import {
   systemUserRecipe,
   type Login,
   type Setup,
-} from '../../domain/session/access/recipes';
-import { CodeBlock } from '../../ui/code-block';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
+} from '#domain/session/access/recipes.ts';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface NextLevelPanelProps {
   readonly level: Exclude<AccessLevel, 'system'>;

@@ -1,6 +1,6 @@
-import { routeOf, type AccountReachability } from '../../domain/session/access/account-route';
-import { useTranslation } from '../../ui/translate';
-import { Status } from '../../widgets/status';
+import { routeOf, type AccountReachability } from '#domain/session/access/account-route.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Status } from '#widgets/status.tsx';
 
 /** Shows how an account is reached as a status mark and label. */
 export function RouteStatus({ reach }: { readonly reach: AccountReachability }) {

@@ -1,12 +1,12 @@
-import type { SubjectPermissions } from '../../domain/replies/servers';
-import { isReadOnlyUser } from '../../domain/session/access/rights';
-import { useStatus } from '../../state/engine/use-engine-state';
-import { unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Name } from '../../widgets/name';
+import type { SubjectPermissions } from '#domain/replies/servers.ts';
+import { isReadOnlyUser } from '#domain/session/access/rights.ts';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { KeyValues, type KeyValue } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 /** Shows the signed-in user and its permissions, as reported by the cluster. */
 export function UserPanel() {

@@ -1,4 +1,4 @@
-import type { Count, Limit } from '../../domain/base/count';
+import type { Count, Limit } from '#domain/base/count.ts';
 import {
   connectionGauge,
   fullestQuota,
@@ -9,17 +9,17 @@ import {
   type AccountUsage,
   type Gauge,
   type Resource,
-} from '../../domain/cluster/model/account-usage';
-import type { AccountTraffic } from '../../domain/replies/accounts';
-import { compareNames } from '../../lib/compare-names';
-import { formatShare } from '../../text/format';
-import { literal } from '../../text/literal';
-import type { Column } from '../../ui/data-table/column';
-import { Mark } from '../../ui/mark';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Figure, figureColumn } from '../../widgets/figure-column';
-import { Name } from '../../widgets/name';
-import { formatAmount, GaugeBar, inkOf, limitText, type Unit } from './gauge';
+} from '#domain/cluster/model/account-usage.ts';
+import type { AccountTraffic } from '#domain/replies/accounts.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { formatShare } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Figure, figureColumn } from '#widgets/figure-column.tsx';
+import { Name } from '#widgets/name.tsx';
+import { formatAmount, GaugeBar, inkOf, limitText, type Unit } from './gauge.tsx';
 
 type AccountColumn = Column<AccountUsage>;
 

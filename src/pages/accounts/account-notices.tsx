@@ -1,10 +1,10 @@
-import type { AccountList } from '../../domain/cluster/model/account-usage';
-import type { Polled } from '../../domain/cluster/model/server-poll';
-import { EmptyState } from '../../ui/empty-state';
-import { Notice } from '../../ui/notice';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { PollNotices } from '../../widgets/poll-notices';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import type { Polled } from '#domain/cluster/model/server-poll.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PollNotices } from '#widgets/poll-notices.tsx';
 
 /** What the figures of the accounts lack. */
 export function AccountNotices({ poll }: { readonly poll: Polled<AccountList> }) {

@@ -1,33 +1,33 @@
-import type { AccountId } from '../../domain/base/ids';
+import type { AccountId } from '#domain/base/ids.ts';
 import {
   fullestShare,
   fullnessOf,
   type AccountUsage,
   type JetStreamUsage,
-} from '../../domain/cluster/model/account-usage';
-import { allOpenConnections } from '../../domain/cluster/model/client-list';
-import { useAccessHref } from '../../state/account/use-access-href';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useTrendCharts } from '../../state/cluster/use-trend-charts';
-import { useAccountUsage, useClients } from '../../state/cluster/use-usage';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatShare } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatClock, joinFacts } from '../../text/locale';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import { EmptyState } from '../../ui/empty-state';
-import { StatRow } from '../../ui/key-values';
-import { Mark } from '../../ui/mark';
-import { Page } from '../../ui/page';
-import { useTranslation } from '../../ui/translate';
-import { ClientsPanel } from '../../widgets/clients/clients-panel';
-import { Figure } from '../../widgets/figure-column';
-import { Name } from '../../widgets/name';
-import { TrendPanel } from '../../widgets/trends/trend-chart';
-import { AccountNotices, NoAccountsYet } from './account-notices';
-import { QuotaPanel, TrafficPanel } from './limit-panels';
+} from '#domain/cluster/model/account-usage.ts';
+import { allOpenConnections } from '#domain/cluster/model/client-list.ts';
+import { useAccessHref } from '#state/account/use-access-href.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useTrendCharts } from '#state/cluster/use-trend-charts.ts';
+import { useAccountUsage, useClients } from '#state/cluster/use-usage.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatShare } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatClock, joinFacts } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { StatRow } from '#ui/key-values.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ClientsPanel } from '#widgets/clients/clients-panel.tsx';
+import { Figure } from '#widgets/figure-column.tsx';
+import { Name } from '#widgets/name.tsx';
+import { TrendPanel } from '#widgets/trends/trend-chart.tsx';
+import { AccountNotices, NoAccountsYet } from './account-notices.tsx';
+import { QuotaPanel, TrafficPanel } from './limit-panels.tsx';
 
 /** Shows one account: its usage against its limits, and its clients. */
 export function AccountPage({ account: id }: { readonly account: AccountId }) {

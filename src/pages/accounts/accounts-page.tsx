@@ -1,28 +1,23 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
-import {
-  fullestShare,
-  fullnessOf,
-  type AccountList,
-  type AccountUsage,
-} from '../../domain/cluster/model/account-usage';
-import { compareNames } from '../../lib/compare-names';
-import { useRowTrends } from '../../state/cluster/use-trends';
-import { useAccountUsage } from '../../state/cluster/use-usage';
-import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { accountHrefs, paths } from '../../text/paths';
-import { sortOf, sortText } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { TableButtons } from '../../ui/data-table/table-tools';
-import { EmptyState } from '../../ui/empty-state';
-import { FilterField } from '../../ui/filter-field';
-import { Page } from '../../ui/page';
-import { useTranslation } from '../../ui/translate';
-import { AccountTabs } from '../../widgets/account-tabs';
-import { PollNotes } from '../../widgets/poll-notes';
-import { growthColumn, rateColumn, sparkColumn } from '../../widgets/trends/trend-columns';
-import { accountColumns } from './account-columns';
-import { AccountNotices, NoAccountsYet } from './account-notices';
+import { fullestShare, fullnessOf, type AccountList, type AccountUsage } from '#domain/cluster/model/account-usage.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { useRowTrends } from '#state/cluster/use-trends.ts';
+import { useAccountUsage } from '#state/cluster/use-usage.ts';
+import { searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { accountHrefs, paths } from '#text/paths.ts';
+import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { TableButtons } from '#ui/data-table/table-tools.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountTabs } from '#widgets/account-tabs.tsx';
+import { PollNotes } from '#widgets/poll-notes.tsx';
+import { growthColumn, rateColumn, sparkColumn } from '#widgets/trends/trend-columns.tsx';
+import { accountColumns } from './account-columns.tsx';
+import { AccountNotices, NoAccountsYet } from './account-notices.tsx';
 
 const search = v.object({ filter: searchText(''), sort: searchText('') });
 

@@ -1,9 +1,9 @@
-import type { Count } from '../../domain/base/count';
-import { fullnessOf, shareOf, type Gauge } from '../../domain/cluster/model/account-usage';
-import { formatBytes, formatCount, formatShare } from '../../text/format';
-import { Bar } from '../../ui/bar';
-import { toneText } from '../../ui/tone';
-import { useTranslation, type Translate } from '../../ui/translate';
+import type { Count } from '#domain/base/count.ts';
+import { fullnessOf, shareOf, type Gauge } from '#domain/cluster/model/account-usage.ts';
+import { formatBytes, formatCount, formatShare } from '#text/format.ts';
+import { Bar } from '#ui/bar.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
 
 export type Unit = 'count' | 'bytes';
 

@@ -1,4 +1,4 @@
-import type { Count } from '../../domain/base/count';
+import type { Count } from '#domain/base/count.ts';
 import {
   connectionGauge,
   leafNodeGauge,
@@ -6,15 +6,15 @@ import {
   type AccountUsage,
   type Gauge,
   type Quota,
-} from '../../domain/cluster/model/account-usage';
-import { formatBytes, formatShare } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatClock, joinFacts, joinSentences } from '../../text/locale';
-import { KeyValues } from '../../ui/key-values';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Figure } from '../../widgets/figure-column';
-import { GaugeBar, inkOf, limitText, type Unit } from './gauge';
+} from '#domain/cluster/model/account-usage.ts';
+import { formatBytes, formatShare } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatClock, joinFacts, joinSentences } from '#text/locale.ts';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Figure } from '#widgets/figure-column.tsx';
+import { GaugeBar, inkOf, limitText, type Unit } from './gauge.tsx';
 
 interface QuotaPanelProps {
   readonly quota: Quota;

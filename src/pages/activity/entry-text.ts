@@ -1,11 +1,11 @@
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { auditedSubject, isOperation, type OperationTally } from '../../domain/actions/audit/operation';
-import type { Outcome } from '../../domain/actions/commands/command';
-import { formatBytes } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatMoment, joinFacts } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { commandMessageKey, describeOutcome } from '../../widgets/command-text';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { auditedSubject, isOperation, type OperationTally } from '#domain/actions/audit/operation.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment, joinFacts } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { commandMessageKey, describeOutcome } from '#widgets/command-text.ts';
 
 type Described = ReturnType<typeof describeOutcome>;
 

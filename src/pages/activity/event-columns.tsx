@@ -1,19 +1,19 @@
-import { isRoutine, type ActivityRow } from '../../domain/actions/audit/activity';
-import { accountOfEntry } from '../../domain/actions/audit/activity-filter';
-import { useClusterKey } from '../../state/use-page-search';
-import { useChosenRange } from '../../state/use-time-range';
-import { unknownText } from '../../text/format';
-import { formatExact, formatNumber, joinFacts } from '../../text/locale';
-import { paths, withRange } from '../../text/paths';
-import type { Column } from '../../ui/data-table/column';
-import { Mark } from '../../ui/mark';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { clientName, detailTexts, eventText, eventTone } from '../../widgets/activity/activity-text';
-import { When } from '../../widgets/activity/when';
-import { exportedTime } from '../../widgets/exported';
-import { Name } from '../../widgets/name';
-import { nameCell } from '../../widgets/name-cell';
-import { LeaderChange } from './leader-change';
+import { isRoutine, type ActivityRow } from '#domain/actions/audit/activity.ts';
+import { accountOfEntry } from '#domain/actions/audit/activity-filter.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { useChosenRange } from '#state/use-time-range.ts';
+import { unknownText } from '#text/format.ts';
+import { formatExact, formatNumber, joinFacts } from '#text/locale.ts';
+import { paths, withRange } from '#text/paths.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { clientName, detailTexts, eventText, eventTone } from '#widgets/activity/activity-text.ts';
+import { When } from '#widgets/activity/when.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { LeaderChange } from './leader-change.tsx';
 
 const nobody = <span className="text-text-3">{unknownText}</span>;
 

@@ -1,11 +1,11 @@
-import type { ActivityRow } from '../../domain/actions/audit/activity';
-import { literal } from '../../text/literal';
-import { formatExact, formatNumber } from '../../text/locale';
-import { Dialog } from '../../ui/dialog';
-import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { useTranslation } from '../../ui/translate';
-import { clientName, detailTexts, eventText } from '../../widgets/activity/activity-text';
-import { Target } from './event-columns';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import { literal } from '#text/literal.ts';
+import { formatExact, formatNumber } from '#text/locale.ts';
+import { Dialog } from '#ui/dialog.tsx';
+import { KeyValues, type KeyValue } from '#ui/key-values.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { clientName, detailTexts, eventText } from '#widgets/activity/activity-text.ts';
+import { Target } from './event-columns.tsx';
 
 /** All of one entry, which a row may cut off or have no room for. */
 export function EventDialog({ row, onClose }: { readonly row: ActivityRow; readonly onClose: () => void }) {

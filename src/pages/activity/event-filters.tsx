@@ -1,16 +1,16 @@
 import { X } from 'lucide-react';
-import { activityGroups } from '../../domain/actions/audit/activity';
-import { useCluster } from '../../state/cluster/use-rows';
-import { usePageSearch } from '../../state/use-page-search';
-import { useTimeRange } from '../../state/use-time-range';
-import { Button } from '../../ui/button';
-import { Select } from '../../ui/field';
-import { FilterField } from '../../ui/filter-field';
-import { useTranslation } from '../../ui/translate';
-import { AccountFilter } from '../../widgets/account-filter';
-import { nameInWidth } from '../../widgets/text-width';
-import { RangeSwitch } from '../../widgets/trends/range-switch';
-import { eventSearch, noThing, thingOf } from './event-search';
+import { activityGroups } from '#domain/actions/audit/activity.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { usePageSearch } from '#state/use-page-search.ts';
+import { useTimeRange } from '#state/use-time-range.ts';
+import { Button } from '#ui/button.tsx';
+import { Select } from '#ui/field.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountFilter } from '#widgets/account-filter.tsx';
+import { nameInWidth } from '#widgets/text-width.ts';
+import { RangeSwitch } from '#widgets/trends/range-switch.tsx';
+import { eventSearch, noThing, thingOf } from './event-search.ts';
 
 /** The controls that narrow the list of events. */
 export function EventFilters() {

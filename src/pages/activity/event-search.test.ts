@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import type { ActivityRow } from '../../domain/actions/audit/activity';
-import { at } from '../../testing/builders';
-import { eventSearch, selectEvents } from './event-search';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import { at } from '#testing/builders.ts';
+import { eventSearch, selectEvents } from './event-search.ts';
 
 const facts = { at: at(0), since: at(0), times: 1, subject: '', place: null, from: null, to: null };
 

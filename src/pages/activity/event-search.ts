@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { activityGroups, groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
-import { isGap, isSelected } from '../../domain/actions/audit/activity-filter';
+import { activityGroups, groupOf, type ActivityRow } from '#domain/actions/audit/activity.ts';
+import { isGap, isSelected } from '#domain/actions/audit/activity-filter.ts';
 import {
   accountId,
   consumerKey,
@@ -9,11 +9,11 @@ import {
   serverName,
   streamKey,
   streamName,
-} from '../../domain/base/ids';
-import type { HistoryQuery } from '../../domain/cluster/model/history-query';
-import type { TimeRange } from '../../domain/cluster/trends/trend';
-import type { Period } from '../../lib/period';
-import { searchChoice, searchText } from '../../state/use-page-search';
+} from '#domain/base/ids.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import type { TimeRange } from '#domain/cluster/trends/trend.ts';
+import type { Period } from '#lib/period.ts';
+import { searchChoice, searchText } from '#state/use-page-search.ts';
 
 /** Names can be longer than the text of a filter. */
 const searchName = v.fallback(v.string(), '');

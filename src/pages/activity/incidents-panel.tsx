@@ -1,19 +1,19 @@
 import { useState } from 'react';
-import { newestFirst, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
-import { extentInTime } from '../../domain/cluster/incidents/incident';
-import { overlaps } from '../../lib/period';
-import { matcherOf } from '../../lib/typed-text';
-import { useIncidentHistory } from '../../state/cluster/use-periods';
-import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { formatNumber } from '../../text/locale';
-import { paths, withRange } from '../../text/paths';
-import { Button } from '../../ui/button';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { IncidentList } from '../../widgets/incidents/incident-list';
-import { incidentTitle } from '../../widgets/incidents/incident-text';
-import { eventSearch, queryOf } from './event-search';
-import { useShownPeriod } from './use-shown-period';
+import { newestFirst, type PastIncident } from '#domain/cluster/diagnosis/finding-record.ts';
+import { extentInTime } from '#domain/cluster/incidents/incident.ts';
+import { overlaps } from '#lib/period.ts';
+import { matcherOf } from '#lib/typed-text.ts';
+import { useIncidentHistory } from '#state/cluster/use-periods.ts';
+import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { formatNumber } from '#text/locale.ts';
+import { paths, withRange } from '#text/paths.ts';
+import { Button } from '#ui/button.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { IncidentList } from '#widgets/incidents/incident-list.tsx';
+import { incidentTitle } from '#widgets/incidents/incident-text.ts';
+import { eventSearch, queryOf } from './event-search.ts';
+import { useShownPeriod } from './use-shown-period.ts';
 
 /** More would push the rest of the page out of sight. */
 const maxAtFirst = 3;

@@ -1,4 +1,4 @@
-import { Name } from '../../widgets/name';
+import { Name } from '#widgets/name.tsx';
 
 /** `null` leaves a side out. */
 export function LeaderChange({ from, to }: { readonly from: string | null; readonly to: string | null }) {

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { eventSearch } from './event-search';
-import { selectOperations } from './operation-search';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { eventSearch } from './event-search.ts';
+import { selectOperations } from './operation-search.ts';
 
 const entries = [
   { kind: 'rollup', stream: '\nAPP\nS' },

@@ -1,7 +1,7 @@
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { auditedSubject, isOperation } from '../../domain/actions/audit/operation';
-import { consumerPlace } from '../../domain/base/ids';
-import { thingOf, type EventSearch } from './event-search';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { auditedSubject, isOperation } from '#domain/actions/audit/operation.ts';
+import { consumerPlace } from '#domain/base/ids.ts';
+import { thingOf, type EventSearch } from './event-search.ts';
 
 /** By all filters but the text. Actions are left out, because they are among the events. */
 export function selectOperations(entries: readonly AuditEntry[], search: EventSearch): readonly AuditEntry[] {

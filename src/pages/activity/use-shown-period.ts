@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import { periodOfRange, type TimeRange } from '../../domain/cluster/trends/trend';
-import type { Period } from '../../lib/period';
-import { useSelected } from '../../state/engine/use-topic';
-import { useChosenRange } from '../../state/use-time-range';
+import { periodOfRange, type TimeRange } from '#domain/cluster/trends/trend.ts';
+import type { Period } from '#lib/period.ts';
+import { useSelected } from '#state/engine/use-topic.ts';
+import { useChosenRange } from '#state/use-time-range.ts';
 
 const minute = 60_000;
 

@@ -1,19 +1,19 @@
-import { bucketOf, type BucketKind } from '../../domain/base/bucket-names';
-import { approximate, compare, type Count, type Limit } from '../../domain/base/count';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isNearlyFull } from '../../domain/cluster/model/storage';
-import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { formatBytes, formatBytesParts, formatCount, formatShare, unknownText } from '../../text/format';
-import { Bar } from '../../ui/bar';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { formatExactDuration } from '../../widgets/exact-duration';
+import { bucketOf, type BucketKind } from '#domain/base/bucket-names.ts';
+import { approximate, compare, type Count, type Limit } from '#domain/base/count.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNearlyFull } from '#domain/cluster/model/storage.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { formatBytes, formatBytesParts, formatCount, formatShare, unknownText } from '#text/format.ts';
+import { Bar } from '#ui/bar.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { formatExactDuration } from '#widgets/exact-duration.ts';
 import {
   commonColumns,
   countColumn,
   messageTimeColumn,
   nameColumn,
   type StreamColumn,
-} from '../../widgets/stream-columns';
+} from '#widgets/stream-columns.tsx';
 
 export const bucketName = ({ name }: StreamModel): string => bucketOf(name)?.name ?? name;
 

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { isSubjectFilter } from '../../domain/cluster/model/client-list';
-import { unescaped } from '../../lib/typed-text';
-import { literal } from '../../text/literal';
-import { TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
+import { isSubjectFilter } from '#domain/cluster/model/client-list.ts';
+import { unescaped } from '#lib/typed-text.ts';
+import { literal } from '#text/literal.ts';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Applies a subject on Enter or when the field is left, because each one is a request to all servers. */
 export function SubjectField({

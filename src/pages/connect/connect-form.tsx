@@ -1,22 +1,22 @@
 import { useState, type SubmitEvent } from 'react';
-import type { ConnectRequest, InstallationSettings } from '../../contract/features/sign-in';
-import { useStatus } from '../../state/engine/use-engine-state';
-import { useConnect } from '../../state/sign-in/use-connect';
-import { rememberedUrls, rememberUrls } from '../../state/stored/remembered-urls';
-import { Button } from '../../ui/button';
-import { Select, TextArea, TextField } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { checkUrls } from '../../widgets/credentials/check-urls';
+import type { ConnectRequest, InstallationSettings } from '#contract/features/sign-in.ts';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { useConnect } from '#state/sign-in/use-connect.ts';
+import { rememberedUrls, rememberUrls } from '#state/stored/remembered-urls.ts';
+import { Button } from '#ui/button.tsx';
+import { Select, TextArea, TextField } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { checkUrls } from '#widgets/credentials/check-urls.ts';
 import {
   credentialKinds,
   credentialsOf,
   emptyCredentialFields,
   extractUrlCredentials,
-} from '../../widgets/credentials/credential-fields';
-import { CredentialInputs } from '../../widgets/credentials/credential-inputs';
-import { KnownUrls, type KnownServer } from './known-urls';
-import { ProblemNotice } from './problem-notice';
+} from '#widgets/credentials/credential-fields.ts';
+import { CredentialInputs } from '#widgets/credentials/credential-inputs.tsx';
+import { KnownUrls, type KnownServer } from './known-urls.tsx';
+import { ProblemNotice } from './problem-notice.tsx';
 
 export interface ConnectFormProps {
   readonly servers: readonly KnownServer[];

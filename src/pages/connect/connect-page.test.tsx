@@ -2,15 +2,15 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { startI18n } from '../../app/i18n/start';
-import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
-import type { ToEngine } from '../../engine/protocol';
-import { idleStatus } from '../../engine/session/session-holder';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { rememberedUrls } from '../../state/stored/remembered-urls';
-import { credentialsFile } from '../../testing/user-credentials';
-import { ConnectPage } from './connect-page';
+import { startI18n } from '#app/i18n/start.ts';
+import type { ConnectProblem, OpError } from '#domain/session/access/errors.ts';
+import type { ToEngine } from '#engine/protocol.ts';
+import { idleStatus } from '#engine/session/session-holder.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { rememberedUrls } from '#state/stored/remembered-urls.ts';
+import { credentialsFile } from '#testing/user-credentials.ts';
+import { ConnectPage } from './connect-page.tsx';
 
 const asked: ToEngine[] = [];
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { InstallationSettings } from '../../contract/features/sign-in';
-import { literal, shorten } from '../../text/literal';
-import { useTranslation } from '../../ui/translate';
-import { ConnectForm, type ConnectFormProps } from './connect-form';
-import { ConnectFrame, type ConnectFrameProps } from './connect-frame';
-import type { KnownServer } from './known-urls';
+import type { InstallationSettings } from '#contract/features/sign-in.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { ConnectForm, type ConnectFormProps } from './connect-form.tsx';
+import { ConnectFrame, type ConnectFrameProps } from './connect-frame.tsx';
+import type { KnownServer } from './known-urls.tsx';
 
 /** The kind of user that a document asks for. */
 export type WantedUser = 'system' | 'observer';

@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { forgetUrl, rememberedUrls } from '../../state/stored/remembered-urls';
-import { Button, IconButton } from '../../ui/button';
-import { NameScope } from '../../ui/names/name-scope';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
+import { forgetUrl, rememberedUrls } from '#state/stored/remembered-urls.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { NameScope } from '#ui/names/name-scope.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 export interface KnownServer {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ConnectProblemCode } from '../../domain/session/access/errors';
-import catalogue from '../../text/catalogues/en/problems';
-import { problemConfig, type PageFacts } from './problem-config';
+import type { ConnectProblemCode } from '#domain/session/access/errors.ts';
+import catalogue from '#text/catalogues/en/problems.ts';
+import { problemConfig, type PageFacts } from './problem-config.ts';
 
 const problems = catalogue.connect;
 const page: PageFacts = {

@@ -1,6 +1,6 @@
-import { shellArgument } from '../../domain/base/shell';
-import type { ConnectProblemCode } from '../../domain/session/access/errors';
-import { nscSystemAccountLookup } from '../../domain/session/access/snippet';
+import { shellArgument } from '#domain/base/shell.ts';
+import type { ConnectProblemCode } from '#domain/session/access/errors.ts';
+import { nscSystemAccountLookup } from '#domain/session/access/snippet.ts';
 
 /** What is known about this page and the connection attempt. */
 export interface PageFacts {

@@ -1,9 +1,9 @@
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { literal } from '../../text/literal';
-import { Message } from '../../ui/message';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { problemConfig, type PageFacts } from './problem-config';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import { literal } from '#text/literal.ts';
+import { Message } from '#ui/message.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { problemConfig, type PageFacts } from './problem-config.ts';
 
 /** Explains a failed connection: what happened, why and what to do. With `page`, also the configuration that fixes it. */
 export function ProblemNotice({ problem, page }: { readonly problem: ConnectProblem; readonly page?: PageFacts }) {

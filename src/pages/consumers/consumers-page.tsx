@@ -1,33 +1,28 @@
 import { useCallback, useMemo } from 'react';
 import * as v from 'valibot';
-import { streamPlace } from '../../domain/base/ids';
-import { consumerStates, type ConsumerRow, type ConsumerState } from '../../domain/cluster/trends/consumer-row';
-import { eachInSteps } from '../../lib/steps';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useConsumerList } from '../../state/cluster/use-trends';
-import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { Chip } from '../../ui/chip';
-import { sortOf, sortText } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
-import { EmptyState } from '../../ui/empty-state';
-import { Select } from '../../ui/field';
-import { FilterField } from '../../ui/filter-field';
-import { Page } from '../../ui/page';
-import { useTranslation } from '../../ui/translate';
-import { useSteps } from '../../ui/use-steps';
-import { AccountFilter } from '../../widgets/account-filter';
-import { MoreLoading } from '../../widgets/more-loading';
-import { PartialChip } from '../../widgets/partial-chip';
-import { OmittedConsumers, PeriodChip } from '../../widgets/poll-coverage';
-import {
-  compareConsumers,
-  consumerColumns,
-  consumerRowData,
-  consumerTone,
-} from '../../widgets/trends/consumer-columns';
+import { streamPlace } from '#domain/base/ids.ts';
+import { consumerStates, type ConsumerRow, type ConsumerState } from '#domain/cluster/trends/consumer-row.ts';
+import { eachInSteps } from '#lib/steps.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useConsumerList } from '#state/cluster/use-trends.ts';
+import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Chip } from '#ui/chip.tsx';
+import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Select } from '#ui/field.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useSteps } from '#ui/use-steps.ts';
+import { AccountFilter } from '#widgets/account-filter.tsx';
+import { MoreLoading } from '#widgets/more-loading.tsx';
+import { PartialChip } from '#widgets/partial-chip.tsx';
+import { OmittedConsumers, PeriodChip } from '#widgets/poll-coverage.tsx';
+import { compareConsumers, consumerColumns, consumerRowData, consumerTone } from '#widgets/trends/consumer-columns.tsx';
 
 const search = v.object({
   filter: searchText(''),

@@ -1,16 +1,16 @@
-import type { ExpectedAsset } from '../../domain/actions/expected/rows';
-import { consumerKey } from '../../domain/base/ids';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { Dialog } from '../../ui/dialog';
-import { KeyValues } from '../../ui/key-values';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
-import { goneText, kindOf, nameOf, stateMarks, valueText } from './expected-text';
+import type { ExpectedAsset } from '#domain/actions/expected/rows.ts';
+import { consumerKey } from '#domain/base/ids.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { Dialog } from '#ui/dialog.tsx';
+import { KeyValues } from '#ui/key-values.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { goneText, kindOf, nameOf, stateMarks, valueText } from './expected-text.ts';
 
 interface AssetDialogProps {
   readonly asset: ExpectedAsset;

@@ -1,12 +1,12 @@
-import { expectedStates, type ExpectedAsset } from '../../domain/actions/expected/rows';
-import { streamPlace } from '../../domain/base/ids';
-import { compareNames } from '../../lib/compare-names';
-import { ButtonLink } from '../../ui/button';
-import type { Column } from '../../ui/data-table/column';
-import type { Translate } from '../../ui/translate';
-import { nameCell } from '../../widgets/name-cell';
-import { Status } from '../../widgets/status';
-import { detailText, kindOf, nameOf, stateMarks } from './expected-text';
+import { expectedStates, type ExpectedAsset } from '#domain/actions/expected/rows.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Translate } from '#ui/translate.ts';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { Status } from '#widgets/status.tsx';
+import { detailText, kindOf, nameOf, stateMarks } from './expected-text.ts';
 
 const byState = (a: ExpectedAsset, b: ExpectedAsset) =>
   expectedStates.indexOf(a.state) - expectedStates.indexOf(b.state);

@@ -1,11 +1,11 @@
-import type { ExpectedAsset, ExpectedState } from '../../domain/actions/expected/rows';
-import { bucketOf } from '../../domain/base/bucket-names';
-import { streamPlace } from '../../domain/base/ids';
-import type { Disappearance } from '../../domain/cluster/diagnosis/expected/deviation';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { literal } from '../../text/literal';
-import { formatList, formatMoment } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
+import type { ExpectedAsset, ExpectedState } from '#domain/actions/expected/rows.ts';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { Disappearance } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, formatMoment } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 export const stateMarks: Readonly<Record<ExpectedState, HealthMark>> = {
   missing: 'crit',

@@ -1,29 +1,29 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { StreamKey } from '../../domain/base/ids';
+import type { StreamKey } from '#domain/base/ids.ts';
 import {
   failureImpactOf,
   type ConsumerImpacts,
   type FailureImpact,
-} from '../../domain/cluster/failure-impact/failure-impact';
+} from '#domain/cluster/failure-impact/failure-impact.ts';
 import type {
   ConsumerModel,
   HealthMark as MarkValue,
   ServerModel,
   StreamModel,
-} from '../../domain/cluster/model/cluster-model';
-import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
-import { useConsumers } from '../../state/cluster/use-streams';
-import { useClusterKey } from '../../state/use-page-search';
-import { joinFacts } from '../../text/locale';
-import { paths } from '../../text/paths';
-import type { NamedColumn } from '../../ui/data-table/column';
-import { TableTools } from '../../ui/data-table/table-tools';
-import { EmptyState } from '../../ui/empty-state';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { AccountPrefix } from '../../widgets/account-prefix';
-import { Name } from '../../widgets/name';
+} from '#domain/cluster/model/cluster-model.ts';
+import { unloadedConsumerCount } from '#domain/cluster/model/tally.ts';
+import { useConsumers } from '#state/cluster/use-streams.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { joinFacts } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import type { NamedColumn } from '#ui/data-table/column.ts';
+import { TableTools } from '#ui/data-table/table-tools.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Name } from '#widgets/name.tsx';
 
 /** Maximum streams whose consumers are requested. Thousands would load the cluster. */
 const maxStreamsQueried = 20;

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
-import type { RowImpacts } from '../../domain/cluster/failure-impact/failure-impact';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useRowTrends } from '../../state/cluster/use-trends';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
-import { EmptyState } from '../../ui/empty-state';
-import { Tabs } from '../../ui/tabs';
-import { useTranslation } from '../../ui/translate';
-import { StreamTable } from '../../widgets/stream-table';
+import type { RowImpacts } from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useRowTrends } from '#state/cluster/use-trends.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Tabs } from '#ui/tabs.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { StreamTable } from '#widgets/stream-table.tsx';
 
 const streamLists = ['stops', 'unreachable', 'moves', 'without', 'notKnown'] as const;
 export const impactTabIds = [...streamLists, 'consumers'] as const;

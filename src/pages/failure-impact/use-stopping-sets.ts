@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
-import { criticalSetSteps, type CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { criticalSetSteps, type CriticalSets } from '#domain/cluster/failure-impact/critical-sets.ts';
+import type { MetaGroup, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** Work per time slice, in ms. The page stays responsive between slices. */
 const timeSliceMs = 8;

@@ -1,15 +1,15 @@
-import { isAtLeast } from '../../domain/base/version';
-import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '../../text/format';
-import { formatMoment, joinFacts } from '../../text/locale';
-import { KeyValues } from '../../ui/key-values';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { formatWhen } from '../../widgets/days';
-import { MetaQuorum } from '../../widgets/meta/quorum';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
+import type { MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { formatMoment, joinFacts } from '#text/locale.ts';
+import { KeyValues } from '#ui/key-values.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { MetaQuorum } from '#widgets/meta/quorum.tsx';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
 
 interface MetaFactsProps {
   readonly meta: MetaGroup;

@@ -1,19 +1,19 @@
 import { useMemo } from 'react';
-import { peerKey } from '../../domain/cluster/meta/arrange';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { Mark } from '../../ui/mark';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Crown } from '../../widgets/crown';
-import { peerAttributes } from '../../widgets/data-attributes';
-import { exportedContact, exportedLogLag, peerFields } from '../../widgets/exported';
-import { Name } from '../../widgets/name';
-import { nameCell } from '../../widgets/name-cell';
-import { peerMark } from '../../widgets/presence';
-import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
+import { peerKey } from '#domain/cluster/meta/arrange.ts';
+import type { MetaGroup, MetaPeer, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { peerAttributes } from '#widgets/data-attributes.ts';
+import { exportedContact, exportedLogLag, peerFields } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { peerMark } from '#widgets/presence.tsx';
+import { ContactIndicator, RaftLogIndicator } from '#widgets/replica-status.tsx';
 
 export interface PeersTableProps {
   readonly meta: MetaGroup;

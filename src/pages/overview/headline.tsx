@@ -1,18 +1,18 @@
 import { useState } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { localMs } from '../../domain/base/time';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useLevel } from '../../state/sign-in/use-level';
-import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { CoverageNote } from '../../widgets/coverage';
-import { overviewHeadline, type OverviewHeadline } from '../../text/overview-headline';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { localMs } from '#domain/base/time.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { useMoreAccessHref } from '#state/sign-in/use-more-access.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { CoverageNote } from '#widgets/coverage.tsx';
+import { overviewHeadline, type OverviewHeadline } from '#text/overview-headline.ts';
 
 function useHeadline(cluster: ClusterRow): OverviewHeadline {
   const { t } = useTranslation();

@@ -1,6 +1,6 @@
-import { useTranslation } from '../../ui/translate';
-import { LatestIncident } from '../../widgets/trends/latest-incident';
-import { TrendChart, type TrendChartProps } from '../../widgets/trends/trend-chart';
+import { useTranslation } from '#ui/translate.ts';
+import { LatestIncident } from '#widgets/trends/latest-incident.tsx';
+import { TrendChart, type TrendChartProps } from '#widgets/trends/trend-chart.tsx';
 
 /** The charts of the cluster or of a tenant's account, with the latest incident, which may be older than they go back. */
 export function HistoryPanel(chart: TrendChartProps) {

@@ -1,19 +1,19 @@
 import * as v from 'valibot';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import type { TimeRange } from '../../domain/cluster/trends/trend';
-import type { TopicListing } from '../../state/engine/row-store';
-import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { Segmented } from '../../ui/segmented';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { PartialChip } from '../../widgets/partial-chip';
-import { ClusterPicture } from './picture/cluster-picture';
-import { MetaLine } from './picture/meta-line';
-import { ServersTable } from './servers-table';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { TimeRange } from '#domain/cluster/trends/trend.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { searchChoice, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PartialChip } from '#widgets/partial-chip.tsx';
+import { ClusterPicture } from './picture/cluster-picture.tsx';
+import { MetaLine } from './picture/meta-line.tsx';
+import { ServersTable } from './servers-table.tsx';
 
 interface ServersPanelProps {
   readonly cluster: ClusterRow;

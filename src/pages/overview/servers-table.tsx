@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import type { TimeRange } from '../../domain/cluster/trends/trend';
-import { useRowTrends } from '../../state/cluster/use-trends';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { useTranslation } from '../../ui/translate';
-import { serverTrendColumns } from '../../widgets/server-columns/trend';
-import { ServerTable, useServerColumns } from '../../widgets/server-table';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { TimeRange } from '#domain/cluster/trends/trend.ts';
+import { useRowTrends } from '#state/cluster/use-trends.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { serverTrendColumns } from '#widgets/server-columns/trend.ts';
+import { ServerTable, useServerColumns } from '#widgets/server-table.tsx';
 
 interface ServersTableProps {
   readonly servers: readonly ServerModel[];

@@ -2,13 +2,13 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { Trend } from '../../domain/cluster/trends/trend';
-import { clusterRow } from '../../engine/session/cluster-row';
-import { aCluster } from '../../testing/builders';
-import { loadEnglishMessages } from '../../testing/messages';
-import { modelOf } from '../../testing/replay';
-import { unknownText } from '../../text/format';
-import { Tiles } from './tiles';
+import type { Trend } from '#domain/cluster/trends/trend.ts';
+import { clusterRow } from '#engine/session/cluster-row.ts';
+import { aCluster } from '#testing/builders.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { modelOf } from '#testing/replay.ts';
+import { unknownText } from '#text/format.ts';
+import { Tiles } from './tiles.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

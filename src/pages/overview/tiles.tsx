@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { add, type Count } from '../../domain/base/count';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { unavailableStreams } from '../../domain/cluster/model/summary';
-import type { Trend, TrendLine } from '../../domain/cluster/trends/trend';
-import { useClusterKey } from '../../state/use-page-search';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { add, type Count } from '#domain/base/count.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { unavailableStreams } from '#domain/cluster/model/summary.ts';
+import type { Trend, TrendLine } from '#domain/cluster/trends/trend.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
 import {
   formatBytes,
   formatBytesParts,
@@ -13,12 +13,12 @@ import {
   formatRateParts,
   joinValueAndUnit,
   unknownText,
-} from '../../text/format';
-import { paths } from '../../text/paths';
-import { highest } from '../../ui/time-chart/geometry';
-import { Sparkline } from '../../ui/time-chart/sparkline';
-import { useTranslation } from '../../ui/translate';
-import { forecastBasis, forecastText } from '../../widgets/trends/forecast-text';
+} from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import { highest } from '#ui/time-chart/geometry.ts';
+import { Sparkline } from '#ui/time-chart/sparkline.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { forecastBasis, forecastText } from '#widgets/trends/forecast-text.ts';
 
 interface TilesProps {
   readonly cluster: ClusterRow;

@@ -1,14 +1,14 @@
-import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
-import { useDocumentFlows } from '../../state/flows';
-import { useWebhook } from '../../state/service/use-webhook';
-import { useMay } from '../../state/sign-in/use-person';
-import { describeDeliveryFailure } from '../../text/delivery-failure';
-import { formatAge } from '../../text/format';
-import { joinFacts, withLabel } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
+import type { WebhookStatus } from '#domain/session/installation/webhook-status.ts';
+import { useDocumentFlows } from '#state/flows.tsx';
+import { useWebhook } from '#state/service/use-webhook.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { describeDeliveryFailure } from '#text/delivery-failure.ts';
+import { formatAge } from '#text/format.ts';
+import { joinFacts, withLabel } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /** For the top of the page, where it is seen. Empty unless deliveries fail. */
 export function WebhookWarning() {

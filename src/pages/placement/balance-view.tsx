@@ -1,19 +1,19 @@
 import { useMemo } from 'react';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { columnTotals, holdingsOf, skewed } from '../../domain/cluster/placement/totals';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { formatList, joinSentences } from '../../text/locale';
-import { paths } from '../../text/paths';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { ShareBars } from '../../widgets/placement/share-bars';
-import { TotalsTable } from '../../widgets/placement/totals-table';
-import { NoRows } from './no-rows';
-import { ToolbarSelect } from './toolbar-select';
-import { useMeasures } from './use-measures';
-import type { ViewProps } from './view-props';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { columnTotals, holdingsOf, skewed } from '#domain/cluster/placement/totals.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinSentences } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ShareBars } from '#widgets/placement/share-bars.tsx';
+import { TotalsTable } from '#widgets/placement/totals-table.tsx';
+import { NoRows } from './no-rows.tsx';
+import { ToolbarSelect } from './toolbar-select.tsx';
+import { useMeasures } from './use-measures.ts';
+import type { ViewProps } from './view-props.ts';
 
 /** Maximum names that fit in the sentence. */
 const maxNamesShown = 6;

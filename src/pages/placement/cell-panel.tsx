@@ -1,17 +1,17 @@
 import { memo } from 'react';
-import type { StreamKey } from '../../domain/base/ids';
-import { consumerCells } from '../../domain/cluster/placement/cell';
-import { explain } from '../../domain/cluster/placement/explain';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { FailureImpactLink } from '../../widgets/failure-impact/failure-impact-link';
-import { useHoveredCell, type HoverStore, type MatrixCellRef } from '../../widgets/placement/cell-ref';
-import { ExplanationPanel } from '../../widgets/placement/explanation-panel';
-import type { Expanded } from '../../widgets/placement/matrix-lines';
-import type { Placement } from './use-placement';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { consumerCells } from '#domain/cluster/placement/cell.ts';
+import { explain } from '#domain/cluster/placement/explain.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { FailureImpactLink } from '#widgets/failure-impact/failure-impact-link.tsx';
+import { useHoveredCell, type HoverStore, type MatrixCellRef } from '#widgets/placement/cell-ref.ts';
+import { ExplanationPanel } from '#widgets/placement/explanation-panel.tsx';
+import type { Expanded } from '#widgets/placement/matrix-lines.ts';
+import type { Placement } from './use-placement.ts';
 
 interface CellPanelProps {
   readonly placement: Placement;

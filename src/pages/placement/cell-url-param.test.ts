@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, consumerName, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
-import { encodeCellRef, parseCellRef, streamOf, streamText } from './cell-url-param';
+import { accountId, consumerName, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { encodeCellRef, parseCellRef, streamOf, streamText } from './cell-url-param.ts';
 
 const key = (account: string, name: string, domain = '') =>
   streamKey(domainName(domain), accountId(account), streamName(name));

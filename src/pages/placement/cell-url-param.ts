@@ -7,8 +7,8 @@ import {
   streamName,
   streamPlace,
   type StreamKey,
-} from '../../domain/base/ids';
-import type { MatrixCellRef } from '../../widgets/placement/cell-ref';
+} from '#domain/base/ids.ts';
+import type { MatrixCellRef } from '#widgets/placement/cell-ref.ts';
 
 /** Encodes a cell for the URL: `n1/APP/ORDERS`, followed by the consumer and domain, if any. */
 export function encodeCellRef(spot: MatrixCellRef | null): string {

@@ -1,8 +1,8 @@
-import { useTranslation } from '../../ui/translate';
-import { Button } from '../../ui/button';
-import { EmptyState } from '../../ui/empty-state';
-import type { SetSearch } from './placement-search';
-import type { Placement } from './use-placement';
+import { useTranslation } from '#ui/translate.ts';
+import { Button } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import type { SetSearch } from './placement-search.ts';
+import type { Placement } from './use-placement.ts';
 
 /** Empty state for when there are no rows or none match the filter. */
 export function NoRows({ placement, set }: { readonly placement: Placement; readonly set: SetSearch }) {

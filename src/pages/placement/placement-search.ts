@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { sortings, type Grouping, type Sorting } from '../../domain/cluster/placement/arrange';
-import { columnOrders } from '../../domain/cluster/placement/columns';
-import { heats } from '../../domain/cluster/placement/heat';
-import { spreadKinds } from '../../domain/cluster/placement/zones';
-import { searchChoice, searchText } from '../../state/use-page-search';
-import { sortOf } from '../../ui/data-table/column';
-import { zooms, type Zoom } from '../../widgets/placement/matrix-lines';
+import { sortings, type Grouping, type Sorting } from '#domain/cluster/placement/arrange.ts';
+import { columnOrders } from '#domain/cluster/placement/columns.ts';
+import { heats } from '#domain/cluster/placement/heat.ts';
+import { spreadKinds } from '#domain/cluster/placement/zones.ts';
+import { searchChoice, searchText } from '#state/use-page-search.ts';
+import { sortOf } from '#ui/data-table/column.ts';
+import { zooms, type Zoom } from '#widgets/placement/matrix-lines.ts';
 
 export const views = ['matrix', 'table', 'balance', 'zones'] as const;
 /** `none` stands for the empty grouping, because empty values are omitted from the URL. */

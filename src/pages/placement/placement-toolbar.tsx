@@ -1,15 +1,15 @@
 import { ArrowDown, ArrowUp, Download, ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, useMemo } from 'react';
-import { sortings, type Sorting } from '../../domain/cluster/placement/arrange';
-import { columnOrders } from '../../domain/cluster/placement/columns';
-import { heats } from '../../domain/cluster/placement/heat';
-import { Button, IconButton } from '../../ui/button';
-import { sortText } from '../../ui/data-table/column';
-import { useTranslation } from '../../ui/translate';
-import { zoomAfterKey } from '../../widgets/placement/matrix-keys';
-import type { Zoom } from '../../widgets/placement/matrix-lines';
-import { groupChoices, sortingOf, type PlacementSearch, type SetSearch } from './placement-search';
-import { ToolbarSelect } from './toolbar-select';
+import { sortings, type Sorting } from '#domain/cluster/placement/arrange.ts';
+import { columnOrders } from '#domain/cluster/placement/columns.ts';
+import { heats } from '#domain/cluster/placement/heat.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { sortText } from '#ui/data-table/column.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { zoomAfterKey } from '#widgets/placement/matrix-keys.ts';
+import type { Zoom } from '#widgets/placement/matrix-lines.ts';
+import { groupChoices, sortingOf, type PlacementSearch, type SetSearch } from './placement-search.ts';
+import { ToolbarSelect } from './toolbar-select.tsx';
 
 interface PlacementToolbarProps {
   readonly values: PlacementSearch;

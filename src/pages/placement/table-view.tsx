@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
-import { sortOf, sortText } from '../../ui/data-table/column';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { PlacementTable } from '../../widgets/placement/placement-table';
-import { NoRows } from './no-rows';
-import type { ViewProps } from './view-props';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PlacementTable } from '#widgets/placement/placement-table.tsx';
+import { NoRows } from './no-rows.tsx';
+import type { ViewProps } from './view-props.ts';
 
 /** The matrix as a table: one row per stream, with its replicas as text. */
 export function TableView({ placement, values, set }: ViewProps) {

@@ -1,4 +1,4 @@
-import { Select, type SelectProps } from '../../ui/field';
+import { Select, type SelectProps } from '#ui/field.tsx';
 
 /** A select with an inline label, for toolbars. */
 export function ToolbarSelect<Value extends string>(props: Omit<SelectProps<Value>, 'labelHidden'>) {

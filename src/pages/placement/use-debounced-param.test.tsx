@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useDebouncedParam } from './use-debounced-param';
+import { useDebouncedParam } from './use-debounced-param.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {

@@ -1,20 +1,20 @@
 import { useCallback, useMemo, useState } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   holdersOf,
   placementColumns,
   unreadServers,
   type ColumnOrder,
   type PlacementColumn,
-} from '../../domain/cluster/placement/columns';
-import { placementContext, type PlacementContext } from '../../domain/cluster/placement/constraints';
-import type { RateOf } from '../../domain/cluster/placement/heat';
-import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/placement/row';
-import { useServers } from '../../state/cluster/use-rows';
-import { useStreams } from '../../state/cluster/use-streams';
-import { useStreamRates } from '../../state/cluster/use-trends';
-import { useSteps } from '../../ui/use-steps';
-import { useThrottled } from '../../ui/use-throttled';
+} from '#domain/cluster/placement/columns.ts';
+import { placementContext, type PlacementContext } from '#domain/cluster/placement/constraints.ts';
+import type { RateOf } from '#domain/cluster/placement/heat.ts';
+import { PlacementRowCache, type PlacementRow } from '#domain/cluster/placement/row.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useStreamRates } from '#state/cluster/use-trends.ts';
+import { useSteps } from '#ui/use-steps.ts';
+import { useThrottled } from '#ui/use-throttled.ts';
 
 /** The matrix's rows (all streams), its columns, and lookups shared by many cells. */
 export interface Placement {

@@ -1,6 +1,6 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { PlacementSearch, SetSearch } from './placement-search';
-import type { Placement } from './use-placement';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { PlacementSearch, SetSearch } from './placement-search.ts';
+import type { Placement } from './use-placement.ts';
 
 /** Props shared by all placement views. */
 export interface ViewProps {

@@ -1,21 +1,21 @@
 import { useCallback, useMemo } from 'react';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { spreadKinds, spreadOf, zoneChoices, zonesOf } from '../../domain/cluster/placement/zones';
-import { mapInSteps } from '../../lib/steps';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { useSteps } from '../../ui/use-steps';
-import { SpreadTable } from '../../widgets/placement/spread-table';
-import { NoRows } from './no-rows';
-import { ToolbarSelect } from './toolbar-select';
-import { isLarge } from './use-placement';
-import type { ViewProps } from './view-props';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { spreadKinds, spreadOf, zoneChoices, zonesOf } from '#domain/cluster/placement/zones.ts';
+import { mapInSteps } from '#lib/steps.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useSteps } from '#ui/use-steps.ts';
+import { SpreadTable } from '#widgets/placement/spread-table.tsx';
+import { NoRows } from './no-rows.tsx';
+import { ToolbarSelect } from './toolbar-select.tsx';
+import { isLarge } from './use-placement.ts';
+import type { ViewProps } from './view-props.ts';
 
 /** Shows which streams would be lost with one zone. */
 export function ZonesView({ placement, values, set }: ViewProps) {

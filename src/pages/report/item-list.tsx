@@ -1,11 +1,11 @@
-import { formatNumber, joinSentences } from '../../text/locale';
-import type { ReportItem, ReportProblem } from '../../text/report/report-document';
-import { Mark } from '../../ui/mark';
-import { Panel } from '../../ui/panel';
-import type { Tone } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { severityTones } from '../../widgets/findings/incident-text';
-import { Name } from '../../widgets/name';
+import { formatNumber, joinSentences } from '#text/locale.ts';
+import type { ReportItem, ReportProblem } from '#text/report/report-document.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { severityTones } from '#widgets/findings/incident-text.ts';
+import { Name } from '#widgets/name.tsx';
 
 interface ItemListProps {
   readonly state: ReportItem['state'];

@@ -1,17 +1,17 @@
-import { itemStates, toStaleReadiness, type Readiness } from '../../domain/cluster/diagnosis/report/readiness';
-import { serverSubject } from '../../domain/cluster/diagnosis/subjects';
-import { useRow } from '../../state/engine/use-topic';
-import { useTenant } from '../../state/sign-in/use-tenant';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { notJudgedTexts, reportItems, reportSummary } from '../../text/report/report-items';
-import { ReportNames } from '../../text/report/report-names';
-import { Page } from '../../ui/page';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { ItemList } from './item-list';
-import { SaveReport } from './save-report';
+import { itemStates, toStaleReadiness, type Readiness } from '#domain/cluster/diagnosis/report/readiness.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { useRow } from '#state/engine/use-topic.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { notJudgedTexts, reportItems, reportSummary } from '#text/report/report-items.ts';
+import { ReportNames } from '#text/report/report-names.ts';
+import { Page } from '#ui/page.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ItemList } from './item-list.tsx';
+import { SaveReport } from './save-report.tsx';
 
 /** Whether the cluster is fit for production: what has failed, what could not be checked, and what has passed. */
 export function ReportPage() {

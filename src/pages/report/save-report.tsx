@@ -1,16 +1,16 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
-import type { Readiness } from '../../domain/cluster/diagnosis/report/readiness';
-import { useIncidentHistory } from '../../state/cluster/use-periods';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { useStreams } from '../../state/cluster/use-streams';
-import { formatDay } from '../../text/locale';
-import { buildReport } from '../../text/report/build-report';
-import { reportFile, type ReportFormat } from '../../text/report/report-file';
-import { Button } from '../../ui/button';
-import { CheckField } from '../../ui/choice-field';
-import { saveFile } from '../../ui/save-file';
-import { useTranslation } from '../../ui/translate';
+import type { Readiness } from '#domain/cluster/diagnosis/report/readiness.ts';
+import { useIncidentHistory } from '#state/cluster/use-periods.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { formatDay } from '#text/locale.ts';
+import { buildReport } from '#text/report/build-report.ts';
+import { reportFile, type ReportFormat } from '#text/report/report-file.ts';
+import { Button } from '#ui/button.tsx';
+import { CheckField } from '#ui/choice-field.tsx';
+import { saveFile } from '#ui/save-file.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 const mediaTypes: Readonly<Record<ReportFormat, string>> = { html: 'text/html', json: 'application/json' };
 

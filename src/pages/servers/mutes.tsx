@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useMutedServers } from '../../state/cluster/use-muted-servers';
-import { useFlows } from '../../state/flows';
-import { useTranslation } from '../../ui/translate';
-import type { ServerColumn } from '../../widgets/server-columns/number-column';
-import { ServerMuteCell, ServerMuteNotice } from '../../widgets/server-mute';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useMutedServers } from '#state/cluster/use-muted-servers.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { ServerColumn } from '#widgets/server-columns/number-column.tsx';
+import { ServerMuteCell, ServerMuteNotice } from '#widgets/server-mute.tsx';
 
 /** Adds a column after the name, while any server is muted for maintenance. Lesser columns make room for it. */
 export function useMuteColumn(columns: readonly ServerColumn[]): readonly ServerColumn[] {

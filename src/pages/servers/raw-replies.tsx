@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import type { ServerName } from '../../domain/base/ids';
-import { err } from '../../lib/result';
-import { useRequest } from '../../state/engine/queries';
-import { searchChoice, usePageSearch } from '../../state/use-page-search';
-import { formatClock } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { CodeBlock } from '../../ui/code-block';
-import { Panel } from '../../ui/panel';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
+import type { ServerName } from '#domain/base/ids.ts';
+import { err } from '#lib/result.ts';
+import { useRequest } from '#state/engine/queries.ts';
+import { searchChoice, usePageSearch } from '#state/use-page-search.ts';
+import { formatClock } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 const requests = ['JSZ', 'VARZ'] as const;
 const search = v.object({ raw: searchChoice(['', ...requests]) });

@@ -1,13 +1,13 @@
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import type { HealthError } from '../../domain/replies/servers';
-import { useClusterKey } from '../../state/use-page-search';
-import { unknownText } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { Status } from '../../widgets/status';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { HealthError } from '#domain/replies/servers.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { unknownText } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { Status } from '#widgets/status.tsx';
 
 /** Shows a server's self-reported health and when it was reported. */
 export function ServerHealthStatus({ health }: Pick<ServerModel, 'health'>) {

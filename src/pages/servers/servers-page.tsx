@@ -1,21 +1,21 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { useRowTrends } from '../../state/cluster/use-trends';
-import { useFlows } from '../../state/flows';
-import { useTenant } from '../../state/sign-in/use-tenant';
-import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { sortOf, sortText } from '../../ui/data-table/column';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
-import { EmptyState } from '../../ui/empty-state';
-import { Page } from '../../ui/page';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { PartialChip } from '../../widgets/partial-chip';
-import { serverTrendColumns } from '../../widgets/server-columns/trend';
-import { ServerTable, useServerColumns } from '../../widgets/server-table';
-import { NarrowMutes, useMuteColumn } from './mutes';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useRowTrends } from '#state/cluster/use-trends.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Page } from '#ui/page.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PartialChip } from '#widgets/partial-chip.tsx';
+import { serverTrendColumns } from '#widgets/server-columns/trend.ts';
+import { ServerTable, useServerColumns } from '#widgets/server-table.tsx';
+import { NarrowMutes, useMuteColumn } from './mutes.tsx';
 
 const search = v.object({ sort: searchText(''), view: searchChoice(['health', 'report'] as const) });
 

@@ -1,8 +1,8 @@
-import { approximate, type Count, type Limit } from '../../domain/base/count';
-import { isNearlyFull } from '../../domain/cluster/model/storage';
-import { Bar } from '../../ui/bar';
-import { useTranslation } from '../../ui/translate';
-import { describeUsage } from '../../widgets/usage-text';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
+import { isNearlyFull } from '#domain/cluster/model/storage.ts';
+import { Bar } from '#ui/bar.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeUsage } from '#widgets/usage-text.ts';
 
 interface UsageProps {
   /** All three are in bytes. */

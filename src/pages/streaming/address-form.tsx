@@ -1,25 +1,25 @@
 import { useState, type SubmitEvent } from 'react';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import { confirmLeaving, useStreamingCalls } from '../../state/cluster/use-streaming';
-import type { StreamingSystems } from '../../state/stored/streaming-systems';
-import { Button } from '../../ui/button';
-import { Select, TextArea, TextField } from '../../ui/field';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { checkUrls } from '../../widgets/credentials/check-urls';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import { confirmLeaving, useStreamingCalls } from '#state/cluster/use-streaming.ts';
+import type { StreamingSystems } from '#state/stored/streaming-systems.ts';
+import { Button } from '#ui/button.tsx';
+import { Select, TextArea, TextField } from '#ui/field.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { checkUrls } from '#widgets/credentials/check-urls.ts';
 import {
   credentialKinds,
   credentialsOf,
   emptyCredentialFields,
   extractUrlCredentials,
-} from '../../widgets/credentials/credential-fields';
-import { CredentialInputs } from '../../widgets/credentials/credential-inputs';
-import { checkMonitors, isClusterIdInput, rememberAddress } from './address-input';
-import { ConnectionProblem } from './connection-problem';
-import { FoundSystems } from './found-systems';
-import { nameText } from './names';
-import { useSuggestions } from './use-suggestions';
+} from '#widgets/credentials/credential-fields.ts';
+import { CredentialInputs } from '#widgets/credentials/credential-inputs.tsx';
+import { checkMonitors, isClusterIdInput, rememberAddress } from './address-input.ts';
+import { ConnectionProblem } from './connection-problem.tsx';
+import { FoundSystems } from './found-systems.tsx';
+import { nameText } from './names.ts';
+import { useSuggestions } from './use-suggestions.ts';
 
 interface AddressFormProps {
   readonly systems: StreamingSystems;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkMonitors } from './address-input';
+import { checkMonitors } from './address-input.ts';
 
 it('keeps only the origins of monitoring addresses, each once', () => {
   expect(checkMonitors('http://a:8222/streaming/serverz, http://a:8222\nHTTPS://b\n')).toEqual({

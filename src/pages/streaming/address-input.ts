@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import { streamingClusterId } from '../../domain/session/installation/streaming-setting.ts';
-import { preferences } from '../../lib/storage';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import { streamingClusterId } from '#domain/session/installation/streaming-setting.ts';
+import { preferences } from '#lib/storage.ts';
 
 export interface MonitorCheck {
   readonly origins: readonly string[];

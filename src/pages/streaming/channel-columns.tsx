@@ -1,10 +1,10 @@
-import type { StreamingChannel } from '../../domain/streaming/system/channel';
-import { formatCount } from '../../text/format';
-import type { Translate } from '../../text/translator';
-import type { Column } from '../../ui/data-table/column';
-import { figureColumn } from '../../widgets/figure-column';
-import { Status } from '../../widgets/status';
-import { textColumn } from './text-column';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import { formatCount } from '#text/format.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { figureColumn } from '#widgets/figure-column.tsx';
+import { Status } from '#widgets/status.tsx';
+import { textColumn } from './text-column.ts';
 
 export function stalledOf({ subscriptions }: StreamingChannel): number {
   return subscriptions.filter(({ isStalled }) => isStalled).length;

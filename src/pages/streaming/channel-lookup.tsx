@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { isChannelName, takersOf, type ChannelClaim } from '../../domain/streaming/system/patterns';
-import type { ChannelPartition } from '../../domain/streaming/system/system';
-import { TextField } from '../../ui/field';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { nameList, nameText } from './names';
+import { isChannelName, takersOf, type ChannelClaim } from '#domain/streaming/system/patterns.ts';
+import type { ChannelPartition } from '#domain/streaming/system/system.ts';
+import { TextField } from '#ui/field.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameList, nameText } from './names.ts';
 
 /** Matches a typed name against the patterns. It asks no server, so it creates no channel. */
 export function ChannelLookup({ partitions }: { readonly partitions: readonly ChannelPartition[] }) {

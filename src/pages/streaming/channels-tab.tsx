@@ -1,21 +1,21 @@
 import { useMemo, useState } from 'react';
-import type { StreamingChannel } from '../../domain/streaming/system/channel';
-import type { ChannelList, StreamingMember, StreamingSystem } from '../../domain/streaming/system/system';
-import { compareNames } from '../../lib/compare-names';
-import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { Chip } from '../../ui/chip';
-import { sortOf, sortText } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { FilterField } from '../../ui/filter-field';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { PollNotes } from '../../widgets/poll-notes';
-import { channelColumns, stalledOf } from './channel-columns';
-import { ChannelDialog } from './channel-dialog';
-import { MonitorsPanel } from './monitors-panel';
-import { streamingSearch } from './search';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import type { ChannelList, StreamingMember, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { Chip } from '#ui/chip.tsx';
+import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PollNotes } from '#widgets/poll-notes.tsx';
+import { channelColumns, stalledOf } from './channel-columns.tsx';
+import { ChannelDialog } from './channel-dialog.tsx';
+import { MonitorsPanel } from './monitors-panel.tsx';
+import { streamingSearch } from './search.ts';
 
 interface ChannelsTabProps {
   readonly system: StreamingSystem;

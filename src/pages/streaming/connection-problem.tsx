@@ -1,8 +1,8 @@
-import type { ConnectProblem, ConnectProblemCode } from '../../domain/session/access/errors';
-import { useEngine } from '../../state/engine/engine-context';
-import { literal } from '../../text/literal';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
+import type { ConnectProblem, ConnectProblemCode } from '#domain/session/access/errors.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { literal } from '#text/literal.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** The advice for the other problems is about the system account, or ends in a sample of configuration. */
 const withAdvice: readonly ConnectProblemCode[] = ['invalidUrl', 'mixedContent', 'blockedByPolicy', 'badCredentials'];

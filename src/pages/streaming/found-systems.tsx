@@ -1,7 +1,7 @@
-import type { FoundSystem } from '../../domain/streaming/system/system';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useTranslation } from '../../ui/translate';
-import { nameText } from './names';
+import type { FoundSystem } from '#domain/streaming/system/system.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { nameText } from './names.ts';
 
 /** The systems whose servers are clients of this cluster, and the account that a user has to be in. */
 export function FoundSystems({ found }: { readonly found: readonly FoundSystem[] }) {

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import type { StreamingMember, StreamingSystem } from '../../domain/streaming/system/system';
-import { compareNames } from '../../lib/compare-names';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { PollNotes } from '../../widgets/poll-notes';
-import { LimitsPanel } from './limits-panel';
-import { memberColumns } from './member-columns';
-import { MonitorsPanel } from './monitors-panel';
+import type { StreamingMember, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PollNotes } from '#widgets/poll-notes.tsx';
+import { LimitsPanel } from './limits-panel.tsx';
+import { memberColumns } from './member-columns.tsx';
+import { MonitorsPanel } from './monitors-panel.tsx';
 
 const byName = (a: StreamingMember, b: StreamingMember) => compareNames(a.name, b.name);
 const memberData = ({ name, role }: StreamingMember) => ({

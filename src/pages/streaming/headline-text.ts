@@ -1,9 +1,9 @@
-import { overlapsOf, unservedClaims } from '../../domain/streaming/system/patterns';
-import type { StreamingMember, StreamingSystem, UnservedReason } from '../../domain/streaming/system/system';
-import type { Translate } from '../../text/translator';
-import type { Tone } from '../../ui/tone';
-import { formatWhen } from '../../widgets/days';
-import { nameList, nameText } from './names';
+import { overlapsOf, unservedClaims } from '#domain/streaming/system/patterns.ts';
+import type { StreamingMember, StreamingSystem, UnservedReason } from '#domain/streaming/system/system.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Tone } from '#ui/tone.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { nameList, nameText } from './names.ts';
 
 export interface StreamingHeadline {
   readonly state: 'unknown' | 'served' | 'partlyServed' | 'overlap' | 'twoActive' | UnservedReason;

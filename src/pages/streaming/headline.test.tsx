@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import type { StreamingSystem, UnservedReason } from '../../domain/streaming/system/system';
-import { loadEnglishMessages } from '../../testing/messages';
-import { member, picture } from '../../testing/streaming-pictures';
-import { Headline } from './headline';
+import { localMs } from '#domain/base/time.ts';
+import type { StreamingSystem, UnservedReason } from '#domain/streaming/system/system.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { member, picture } from '#testing/streaming-pictures.ts';
+import { Headline } from './headline.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

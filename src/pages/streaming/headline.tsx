@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import { useMemo } from 'react';
-import type { StreamingSystem } from '../../domain/streaming/system/system';
-import { joinSentences } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { toneText, toneTint } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { headlineOf } from './headline-text';
+import type { StreamingSystem } from '#domain/streaming/system/system.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText, toneTint } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { headlineOf } from './headline-text.ts';
 
 /** The state of a system in a sentence. The age ticks, so it stays outside what is announced. */
 export function Headline({ system, isStale }: { readonly system: StreamingSystem; readonly isStale: boolean }) {

@@ -1,7 +1,7 @@
-import type { ChannelLimits } from '../../domain/streaming/system/channel';
-import { formatBytes, formatCount } from '../../text/format';
-import type { Translate } from '../../text/translator';
-import { formatExactDuration } from '../../widgets/exact-duration';
+import type { ChannelLimits } from '#domain/streaming/system/channel.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import type { Translate } from '#text/translator.ts';
+import { formatExactDuration } from '#widgets/exact-duration.ts';
 
 /** Each limit with its name in exports. */
 export const limitFields = [

@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
-import type { ChannelLimits } from '../../domain/streaming/system/channel';
-import type { StreamingMember } from '../../domain/streaming/system/system';
-import { formatCount } from '../../text/format';
-import type { Translate } from '../../text/translator';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { limitFields, limitText } from './limit-text';
-import { textColumn } from './text-column';
+import type { ChannelLimits } from '#domain/streaming/system/channel.ts';
+import type { StreamingMember } from '#domain/streaming/system/system.ts';
+import { formatCount } from '#text/format.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { limitFields, limitText } from './limit-text.ts';
+import { textColumn } from './text-column.ts';
 
 /** A server's defaults, with its limit of channels, or the limits of one of its patterns. */
 interface LimitRow {

@@ -1,14 +1,14 @@
-import type { StreamingMember } from '../../domain/streaming/system/system';
-import { unknownText } from '../../text/format';
-import { formatMoment } from '../../text/locale';
-import type { Translate } from '../../text/translator';
-import type { Column } from '../../ui/data-table/column';
-import type { Tone } from '../../ui/tone';
-import { Age } from '../../widgets/age';
-import { exportedTime } from '../../widgets/exported';
-import { Figure } from '../../widgets/figure-column';
-import { Status } from '../../widgets/status';
-import { textColumn } from './text-column';
+import type { StreamingMember } from '#domain/streaming/system/system.ts';
+import { unknownText } from '#text/format.ts';
+import { formatMoment } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Tone } from '#ui/tone.ts';
+import { Age } from '#widgets/age.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { Figure } from '#widgets/figure-column.tsx';
+import { Status } from '#widgets/status.tsx';
+import { textColumn } from './text-column.ts';
 
 const tones: Readonly<Record<StreamingMember['role'], Tone>> = {
   active: 'ok',

@@ -1,10 +1,10 @@
-import type { MonitorStatus } from '../../domain/streaming/system/system';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { Name } from '../../widgets/name';
-import { Status } from '../../widgets/status';
+import type { MonitorStatus } from '#domain/streaming/system/system.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
 
 interface MonitorsPanelProps {
   readonly monitors: readonly MonitorStatus[];

@@ -1,5 +1,5 @@
-import { formatList, formatNumber } from '../../text/locale';
-import { fullName } from '../../text/name-label';
+import { formatList, formatNumber } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
 
 const maxNamesShown = 6;
 

@@ -5,21 +5,21 @@ import {
   unservedChannels,
   unservedClaims,
   type ChannelClaim,
-} from '../../domain/streaming/system/patterns';
-import type { StreamingSystem } from '../../domain/streaming/system/system';
-import { compareNames } from '../../lib/compare-names';
-import type { Translate } from '../../text/translator';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { PollNotes } from '../../widgets/poll-notes';
-import { Status } from '../../widgets/status';
-import { ChannelLookup } from './channel-lookup';
-import { nameList, nameText } from './names';
-import { textColumn } from './text-column';
+} from '#domain/streaming/system/patterns.ts';
+import type { StreamingSystem } from '#domain/streaming/system/system.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PollNotes } from '#widgets/poll-notes.tsx';
+import { Status } from '#widgets/status.tsx';
+import { ChannelLookup } from './channel-lookup.tsx';
+import { nameList, nameText } from './names.ts';
+import { textColumn } from './text-column.ts';
 
 interface ClaimRow extends ChannelClaim {
   readonly state: 'served' | 'overlap' | 'unserved';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { searchChoice, searchText } from '../../state/use-page-search';
+import { searchChoice, searchText } from '#state/use-page-search.ts';
 
 export const streamingTabs = ['group', 'partitions', 'channels', 'move'] as const;
 

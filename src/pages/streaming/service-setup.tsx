@@ -1,8 +1,8 @@
-import type { FoundSystem } from '../../domain/streaming/system/system';
-import { CodeBlock } from '../../ui/code-block';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { FoundSystems } from './found-systems';
+import type { FoundSystem } from '#domain/streaming/system/system.ts';
+import { CodeBlock } from '#ui/code-block.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { FoundSystems } from './found-systems.tsx';
 
 /** The service connects only to what it was started with, so a page can only say how. */
 export function ServiceSetup({ found }: { readonly found: readonly FoundSystem[] }) {

@@ -3,19 +3,19 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import type { StreamingSystem } from '../../domain/streaming/system/system';
-import type { RequestMessage } from '../../engine/protocol';
-import { preferences } from '../../lib/storage';
-import { beginWork, workInProgress } from '../../state/actions/work-in-progress';
-import { EngineClient } from '../../state/engine/engine-client';
-import { EngineProvider } from '../../state/engine/engine-context';
-import { queries } from '../../state/engine/queries';
-import { findStreaming } from '../../state/stored/streaming-systems';
-import { loadEnglishMessages } from '../../testing/messages';
-import { channel, picture } from '../../testing/streaming-pictures';
-import { stubWindowSize } from '../../testing/window-size';
-import { StreamingPage } from './streaming-page';
+import { localMs } from '#domain/base/time.ts';
+import type { StreamingSystem } from '#domain/streaming/system/system.ts';
+import type { RequestMessage } from '#engine/protocol.ts';
+import { preferences } from '#lib/storage.ts';
+import { beginWork, workInProgress } from '#state/actions/work-in-progress.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { queries } from '#state/engine/queries.ts';
+import { findStreaming } from '#state/stored/streaming-systems.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { channel, picture } from '#testing/streaming-pictures.ts';
+import { stubWindowSize } from '#testing/window-size.ts';
+import { StreamingPage } from './streaming-page.tsx';
 
 // The router scrolls to the top, which jsdom cannot do.
 vi.stubGlobal('scrollTo', () => undefined);

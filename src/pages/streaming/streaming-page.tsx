@@ -1,28 +1,28 @@
 import { useState, type ReactNode } from 'react';
-import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
 import {
   confirmLeaving,
   useStreamingCalls,
   useStreamingSearch,
   useStreamingSystem,
-} from '../../state/cluster/use-streaming';
-import { useEngine } from '../../state/engine/engine-context';
-import { useStreamingSystems, type StreamingSystems } from '../../state/stored/streaming-systems';
-import { usePageSearch } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
-import { EmptyState } from '../../ui/empty-state';
-import { Select } from '../../ui/field';
-import { Page } from '../../ui/page';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { AddressForm } from './address-form';
-import { streamingSearch } from './search';
-import { ServiceSetup } from './service-setup';
-import { SystemView } from './system-view';
+} from '#state/cluster/use-streaming.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useStreamingSystems, type StreamingSystems } from '#state/stored/streaming-systems.ts';
+import { usePageSearch } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Select } from '#ui/field.tsx';
+import { Page } from '#ui/page.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AddressForm } from './address-form.tsx';
+import { streamingSearch } from './search.ts';
+import { ServiceSetup } from './service-setup.tsx';
+import { SystemView } from './system-view.tsx';
 
 /** Shows a NATS Streaming system, or how to connect one. `noMove` says why the move is not offered. */
 export function StreamingPage({ noMove }: { readonly noMove: ReactNode }) {

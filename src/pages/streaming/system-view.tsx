@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { StreamingSystem } from '../../domain/streaming/system/system';
-import { useFlows } from '../../state/flows';
-import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
-import { LinkTabs } from '../../ui/link-tabs';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { ChannelsTab } from './channels-tab';
-import { ConnectionProblem } from './connection-problem';
-import { GroupTab } from './group-tab';
-import { Headline } from './headline';
-import { PartitionsTab } from './partitions-tab';
-import { streamingSearch, streamingTabs } from './search';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamingSystem } from '#domain/streaming/system/system.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import { LinkTabs } from '#ui/link-tabs.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { ChannelsTab } from './channels-tab.tsx';
+import { ConnectionProblem } from './connection-problem.tsx';
+import { GroupTab } from './group-tab.tsx';
+import { Headline } from './headline.tsx';
+import { PartitionsTab } from './partitions-tab.tsx';
+import { streamingSearch, streamingTabs } from './search.ts';
 
 const staleAfter: DurationMs = 5000;
 

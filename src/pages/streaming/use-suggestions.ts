@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import { useInstallation } from '../../state/installation';
-import { rememberedUrls } from '../../state/stored/remembered-urls';
-import type { StreamingSystems } from '../../state/stored/streaming-systems';
-import { lastAddress } from './address-input';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import { useInstallation } from '#state/installation.ts';
+import { rememberedUrls } from '#state/stored/remembered-urls.ts';
+import type { StreamingSystems } from '#state/stored/streaming-systems.ts';
+import { lastAddress } from './address-input.ts';
 
 /** Addresses to fill the form with: those of `config.json`, the one used last, then what is found in this cluster. */
 export function useSuggestions({ found, connected }: StreamingSystems): readonly StreamingAddress[] {

@@ -1,17 +1,17 @@
 import { clsx } from 'clsx';
 import { useState, type ReactNode } from 'react';
-import type { ConsumerName, StreamKey } from '../../domain/base/ids';
-import type { MessageBalance } from '../../domain/cluster/balance/balance';
-import type { Bounds } from '../../domain/cluster/balance/bounds';
-import { keyOfHeld, type Loss } from '../../domain/cluster/losses/loss';
-import { useStaleness } from '../../state/engine/use-engine-state';
-import { useRow, useRows } from '../../state/engine/use-topic';
-import { formatMoment, joinSentences } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { balanceHeadline, boundsText, type BalanceTrouble } from './balance-text';
+import type { ConsumerName, StreamKey } from '#domain/base/ids.ts';
+import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
+import { keyOfHeld, type Loss } from '#domain/cluster/losses/loss.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useRow, useRows } from '#state/engine/use-topic.ts';
+import { formatMoment, joinSentences } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { balanceHeadline, boundsText, type BalanceTrouble } from './balance-text.ts';
 
 interface BalancePanelProps {
   readonly stream: StreamKey;

@@ -1,9 +1,9 @@
-import type { MessageBalance } from '../../domain/cluster/balance/balance';
-import type { Bounds } from '../../domain/cluster/balance/bounds';
-import type { Loss } from '../../domain/cluster/losses/loss';
-import { formatNumber } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
+import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import { formatNumber } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
 
 export function boundsText(t: Translate, { least, most }: Bounds): string {
   if (least === most) return formatNumber(least);

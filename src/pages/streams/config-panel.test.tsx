@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { aCluster } from '../../testing/builders';
-import { loadEnglishMessages } from '../../testing/messages';
-import { modelOf, streamIn } from '../../testing/replay';
-import { streamConfig } from '../../wire/stream';
-import { ConfigPanel } from './config-panel';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { aCluster } from '#testing/builders.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { streamConfig } from '#wire/stream.ts';
+import { ConfigPanel } from './config-panel.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react';
-import { approximate, type Count, type Limit } from '../../domain/base/count';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { formatBytesParts, formatCount, unknownText } from '../../text/format';
-import { formatList, formatMoment } from '../../text/locale';
-import { EmptyState } from '../../ui/empty-state';
-import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { formatExactDuration } from '../../widgets/exact-duration';
-import { Name } from '../../widgets/name';
-import { Quantity } from '../../widgets/quantity';
-import { OtherSettings } from './other-settings';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { formatBytesParts, formatCount, unknownText } from '#text/format.ts';
+import { formatList, formatMoment } from '#text/locale.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { KeyValues, type KeyValue } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { formatExactDuration } from '#widgets/exact-duration.ts';
+import { Name } from '#widgets/name.tsx';
+import { Quantity } from '#widgets/quantity.tsx';
+import { OtherSettings } from './other-settings.tsx';
 
 /** Shows a stream's whole configuration: the key settings and all limits in readable form, then the rest. */
 export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {

@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
-import type { ConsumerKey } from '../../domain/base/ids';
-import type { PriorityGroup } from '../../domain/config/consumer/info';
-import { useFlows, type Flows } from '../../state/flows';
-import { unknownText } from '../../text/format';
-import { formatMoment } from '../../text/locale';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { exportedTime } from '../../widgets/exported';
-import { Name } from '../../widgets/name';
-import { nameCell } from '../../widgets/name-cell';
+import type { ConsumerKey } from '#domain/base/ids.ts';
+import type { PriorityGroup } from '#domain/config/consumer/info.ts';
+import { useFlows, type Flows } from '#state/flows.tsx';
+import { unknownText } from '#text/format.ts';
+import { formatMoment } from '#text/locale.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { exportedTime } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
 
 interface GroupsProps {
   readonly consumer: ConsumerKey;

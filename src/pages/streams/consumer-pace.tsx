@@ -1,9 +1,9 @@
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { useStream } from '../../state/cluster/use-streams';
-import { useTrend } from '../../state/cluster/use-trends';
-import { useTranslation } from '../../ui/translate';
-import { describePace } from './pace-text';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useTrend } from '#state/cluster/use-trends.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { describePace } from './pace-text.ts';
 
 interface ConsumerPaceProps {
   readonly consumer: ConsumerModel;

@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
-import type { ServerMs } from '../../domain/base/time';
-import type { ConsumerModel, ReplicaModel } from '../../domain/cluster/model/cluster-model';
-import { useClusterKey } from '../../state/use-page-search';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { replicaAttributes } from '../../widgets/data-attributes';
-import { exportedContact, exportedLogLag, exportedTime, peerFields } from '../../widgets/exported';
-import { Name } from '../../widgets/name';
-import { QuorumText } from '../../widgets/quorum';
-import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
-import { replicaHref, ReplicaName } from './replica-cells';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { ConsumerModel, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { replicaAttributes } from '#widgets/data-attributes.ts';
+import { exportedContact, exportedLogLag, exportedTime, peerFields } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { QuorumText } from '#widgets/quorum.tsx';
+import { ContactIndicator, RaftLogIndicator } from '#widgets/replica-status.tsx';
+import { replicaHref, ReplicaName } from './replica-cells.tsx';
 
 /**
  * Lists the consumer's replicas. They hold only positions, so there is no stream data status. All rows come from the

@@ -1,13 +1,13 @@
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import type { ConsumerFacts } from '../../domain/config/consumer/info';
-import type { ConsumerPosition } from '../../domain/replies/jsz';
-import { formatAge, formatCount, formatDuration, unknownText } from '../../text/format';
-import { formatExact, formatMoment } from '../../text/locale';
-import { KeyValues, StatRow, type KeyValue } from '../../ui/key-values';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
+import type { ConsumerPosition } from '#domain/replies/jsz.ts';
+import { formatAge, formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { formatExact, formatMoment } from '#text/locale.ts';
+import { KeyValues, StatRow, type KeyValue } from '#ui/key-values.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
 
 /** Shows when the pause ends and the time left, counted down from the leader's last report. */
 export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null }) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { englishTranslator } from '../../testing/messages';
-import { describeAckPolicy, describeDeliverPolicy, describeReplicas } from './consumer-text';
+import { englishTranslator } from '#testing/messages.ts';
+import { describeAckPolicy, describeDeliverPolicy, describeReplicas } from './consumer-text.ts';
 
 const t = await englishTranslator();
 

@@ -1,7 +1,7 @@
-import type { ConsumerConfig } from '../../domain/config/consumer/fields';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import type { Translate } from '../../ui/translate';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#ui/translate.ts';
 
 const deliverPolicies = ['all', 'last', 'new', 'by_start_sequence', 'by_start_time', 'last_per_subject'] as const;
 const ackPolicies = ['none', 'all', 'explicit', 'flow_control'] as const;

@@ -1,24 +1,24 @@
 import { useMemo, useState } from 'react';
-import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useConsumers } from '../../state/cluster/use-streams';
-import { useConsumerList } from '../../state/cluster/use-trends';
-import { useFlows, type Flows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
-import type { Column, Sort } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { PeriodChip } from '../../widgets/poll-coverage';
-import { ReplicaSummary, replicasWidth } from '../../widgets/replica-summary';
-import { consumerColumns, consumerRowData, consumerTone } from '../../widgets/trends/consumer-columns';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { unloadedConsumerCount } from '#domain/cluster/model/tally.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useConsumers } from '#state/cluster/use-streams.ts';
+import { useConsumerList } from '#state/cluster/use-trends.ts';
+import { useFlows, type Flows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import type { Column, Sort } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { PeriodChip } from '#widgets/poll-coverage.tsx';
+import { ReplicaSummary, replicasWidth } from '#widgets/replica-summary.tsx';
+import { consumerColumns, consumerRowData, consumerTone } from '#widgets/trends/consumer-columns.tsx';
 
 /** Lists a stream's consumers with the columns of `nats consumer report`. */
 export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {

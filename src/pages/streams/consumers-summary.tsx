@@ -1,24 +1,24 @@
 import { useCallback, useMemo } from 'react';
-import { compare } from '../../domain/base/count';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { isStuck } from '../../domain/cluster/trends/consumers-behind';
-import { firstInSteps, itemsPerStep } from '../../lib/steps';
-import { useConsumerList } from '../../state/cluster/use-trends';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
-import { NameScope } from '../../ui/names/name-scope';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { useSteps } from '../../ui/use-steps';
+import { compare } from '#domain/base/count.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { isStuck } from '#domain/cluster/trends/consumers-behind.ts';
+import { firstInSteps, itemsPerStep } from '#lib/steps.ts';
+import { useConsumerList } from '#state/cluster/use-trends.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { NameScope } from '#ui/names/name-scope.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useSteps } from '#ui/use-steps.ts';
 import {
   compareConsumers,
   consumerColumns,
   consumerNames,
   consumerRowData,
-} from '../../widgets/trends/consumer-columns';
-import { NewConsumerLink, NoConsumers } from './consumers-panel';
+} from '#widgets/trends/consumer-columns.tsx';
+import { NewConsumerLink, NoConsumers } from './consumers-panel.tsx';
 
 const maxSummarized = 5;
 

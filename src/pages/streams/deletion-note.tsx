@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { deletionOf } from '../../domain/actions/audit/activity-filter';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import { useRows } from '../../state/engine/use-topic';
-import { useClusterKey } from '../../state/use-page-search';
-import { paths } from '../../text/paths';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { deletionText } from '../../widgets/activity/activity-text';
+import { deletionOf } from '#domain/actions/audit/activity-filter.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { deletionText } from '#widgets/activity/activity-text.ts';
 
 interface DeletionNoteProps {
   readonly thing: ClusterPart;

@@ -1,19 +1,19 @@
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { isStopped } from '../../domain/cluster/balance/copies/copy-balance';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { failoverMarkIn } from '../../domain/cluster/model/failover-mark';
-import { replacedBy } from '../../domain/cluster/model/previous-copy';
-import { isClosed } from '../../domain/base/closed-subject';
-import { useCopies } from '../../state/cluster/use-copies';
-import { useStream } from '../../state/cluster/use-streams';
-import { useFlows } from '../../state/flows';
-import { useEndAccounts } from '../../state/handovers/use-end-names';
-import { handoverOf, useHandovers } from '../../state/handovers/use-handovers';
-import { fullName } from '../../text/name-label';
-import { Notice } from '../../ui/notice';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { describeFailoverLoss, describeWhereabouts, namesOfLeg } from '../../widgets/handovers/handover-text';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { isStopped } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { failoverMarkIn } from '#domain/cluster/model/failover-mark.ts';
+import { replacedBy } from '#domain/cluster/model/previous-copy.ts';
+import { isClosed } from '#domain/base/closed-subject.ts';
+import { useCopies } from '#state/cluster/use-copies.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useEndAccounts } from '#state/handovers/use-end-names.ts';
+import { handoverOf, useHandovers } from '#state/handovers/use-handovers.ts';
+import { fullName } from '#text/name-label.ts';
+import { Notice } from '#ui/notice.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeFailoverLoss, describeWhereabouts, namesOfLeg } from '#widgets/handovers/handover-text.ts';
 
 /** Says what a conversion or a failover is doing with a stream, or has left of it. The stream may not exist meanwhile. */
 export function HandoverNotice({ stream: key }: { readonly stream: StreamKey }) {

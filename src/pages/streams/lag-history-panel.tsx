@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useLagBoard, useLagHistory } from '../../state/cluster/use-lag';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useTimeRange } from '../../state/use-time-range';
-import { paths } from '../../text/paths';
-import { Button, ButtonLink } from '../../ui/button';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { historyNote } from '../../widgets/lag/board-text';
-import { HistoryPanel } from '../../widgets/lag/history-panel';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useLagBoard, useLagHistory } from '#state/cluster/use-lag.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { searchChoice, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { useTimeRange } from '#state/use-time-range.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { historyNote } from '#widgets/lag/board-text.ts';
+import { HistoryPanel } from '#widgets/lag/history-panel.tsx';
 
 const search = v.object({
   lag: searchChoice(['', 'shown']),

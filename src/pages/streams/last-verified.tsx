@@ -1,7 +1,7 @@
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useVerifications } from '../../state/cluster/use-verifications';
-import { useFlows } from '../../state/flows';
-import { VerificationStatus } from '../../widgets/verification';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useVerifications } from '#state/cluster/use-verifications.ts';
+import { useFlows } from '#state/flows.tsx';
+import { VerificationStatus } from '#widgets/verification.tsx';
 
 interface LastVerifiedProps {
   readonly stream: StreamModel;

@@ -1,20 +1,20 @@
 import { useMemo } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import { compareCopies } from '../../domain/cluster/balance/copies/site-pairs';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useCopies } from '../../state/cluster/use-copies';
-import { useStreams } from '../../state/cluster/use-streams';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { copyColumns } from '../../widgets/copies/copy-columns';
-import { StreamDiagram, type CopyAtStream } from '../../widgets/copies/stream-diagram';
-import { Name } from '../../widgets/name';
-import { StreamNames } from '../../widgets/stream-names';
+import { streamPlace } from '#domain/base/ids.ts';
+import { compareCopies } from '#domain/cluster/balance/copies/site-pairs.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useCopies } from '#state/cluster/use-copies.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { copyColumns } from '#widgets/copies/copy-columns.tsx';
+import { StreamDiagram, type CopyAtStream } from '#widgets/copies/stream-diagram.tsx';
+import { Name } from '#widgets/name.tsx';
+import { StreamNames } from '#widgets/stream-names.tsx';
 
 /** Shows a stream's mirrors and sources in both directions, with what each has copied, has skipped and has yet to copy. */
 export function MirrorsAndSourcesPanel({ stream: { key, name } }: { readonly stream: StreamModel }) {

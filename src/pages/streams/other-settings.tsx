@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import { useMemo } from 'react';
-import { jsonText } from '../../domain/config/schema/json-text';
-import { otherSettings, type OtherSetting } from '../../domain/config/stream/other-settings';
-import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { literal, shorten } from '../../text/literal';
-import { useTranslation } from '../../ui/translate';
-import { formatExactDuration } from '../../widgets/exact-duration';
-import { Name } from '../../widgets/name';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { otherSettings, type OtherSetting } from '#domain/config/stream/other-settings.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { formatExactDuration } from '#widgets/exact-duration.ts';
+import { Name } from '#widgets/name.tsx';
 
 /** The rest are counted: a stream may have thousands of sources. */
 const maxSettingsShown = 100;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { serverMs } from '../../domain/base/time';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { Drain } from '../../domain/cluster/trends/consumer-row';
-import { aCluster, at } from '../../testing/builders';
-import { Replay } from '../../testing/replay';
-import { englishTranslator } from '../../text/english';
-import { describePace } from './pace-text';
+import { serverMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Drain } from '#domain/cluster/trends/consumer-row.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { englishTranslator } from '#text/english.ts';
+import { describePace } from './pace-text.ts';
 
 const t = englishTranslator();
 const model = new Replay().then(100, aCluster().withServers('n1').withStream('S', ['n1'], { config: true }).poll(0));

@@ -1,13 +1,13 @@
-import { approximate } from '../../domain/base/count';
-import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { backlogCourse, type BacklogCourse } from '../../domain/cluster/trends/backlog-course';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import type { Trend } from '../../domain/cluster/trends/trend';
-import { unreadLoss } from '../../domain/cluster/trends/unread-loss';
-import { formatRateParts, joinValueAndUnit } from '../../text/format';
-import { joinSentences } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { formatEstimate } from '../../widgets/trends/forecast-text';
+import { approximate } from '#domain/base/count.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { backlogCourse, type BacklogCourse } from '#domain/cluster/trends/backlog-course.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import type { Trend } from '#domain/cluster/trends/trend.ts';
+import { unreadLoss } from '#domain/cluster/trends/unread-loss.ts';
+import { formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import { joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { formatEstimate } from '#widgets/trends/forecast-text.ts';
 
 interface PaceSources {
   readonly consumer: Pick<ConsumerModel, 'pending' | 'delivered' | 'redelivered'>;

@@ -1,15 +1,15 @@
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import { useRaftLog } from '../../state/cluster/use-lag';
-import { formatCount } from '../../text/format';
-import { Mark } from '../../ui/mark';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { summariseRaftLog } from '../../widgets/raft-log/lane-text';
-import { Lanes } from '../../widgets/raft-log/lanes';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { RaftLog } from '#domain/cluster/raft-log/raft-log.ts';
+import { useRaftLog } from '#state/cluster/use-lag.ts';
+import { formatCount } from '#text/format.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { summariseRaftLog } from '#widgets/raft-log/lane-text.ts';
+import { Lanes } from '#widgets/raft-log/lanes.tsx';
 
 /**
  * Shows each replica's position in the Raft log and in the stream. The engine polls for this only while it is shown.

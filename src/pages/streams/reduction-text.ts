@@ -1,8 +1,8 @@
-import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isNotResponding } from '../../domain/cluster/model/presence';
-import { formatList, joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import type { Translate } from '../../text/translator';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { formatList, joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Translate } from '#text/translator.ts';
 
 const causes = ['down', 'leaving', 'cutOff'] as const;
 

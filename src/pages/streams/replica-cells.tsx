@@ -1,14 +1,14 @@
 import { clsx } from 'clsx';
-import type { ServerMs } from '../../domain/base/time';
-import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { unknownText } from '../../text/format';
-import { formatClock } from '../../text/locale';
-import { paths } from '../../text/paths';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../../widgets/age';
-import { Crown } from '../../widgets/crown';
-import { Name } from '../../widgets/name';
-import { presenceTextClass } from '../../widgets/presence';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { unknownText } from '#text/format.ts';
+import { formatClock } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { presenceTextClass } from '#widgets/presence.tsx';
 
 /** When the current leader took over, by its own clock; `null` if not reported or there is no leader. */
 export function leaderSince({ group: { leadership } }: StreamModel): ServerMs | null {

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useClusterKey } from '../../state/use-page-search';
-import { useTranslation } from '../../ui/translate';
-import { replicaAttributes } from '../../widgets/data-attributes';
-import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../widgets/replica-status';
-import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { replicaAttributes } from '#widgets/data-attributes.ts';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '#widgets/replica-status.tsx';
+import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells.tsx';
 
 /** The replicas on a phone: one status per line, so that none is cut off. */
 export function ReplicasList({ stream, hasLanes }: { readonly stream: StreamModel; readonly hasLanes: boolean }) {

@@ -1,17 +1,17 @@
 import { useMemo, useRef } from 'react';
-import type { ServerMs } from '../../domain/base/time';
-import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useClusterKey } from '../../state/use-page-search';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { useWidth } from '../../ui/use-width';
-import { replicaAttributes } from '../../widgets/data-attributes';
-import { exportedContact, exportedLogLag, exportedTime, peerFields, storeLagFields } from '../../widgets/exported';
-import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../widgets/replica-status';
-import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
-import { ReplicasList } from './replicas-list';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { replicaAttributes } from '#widgets/data-attributes.ts';
+import { exportedContact, exportedLogLag, exportedTime, peerFields, storeLagFields } from '#widgets/exported.ts';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '#widgets/replica-status.tsx';
+import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells.tsx';
+import { ReplicasList } from './replicas-list.tsx';
 
 interface ReplicasTableProps {
   readonly stream: StreamModel;

@@ -1,23 +1,23 @@
 import { clsx } from 'clsx';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useTrendCharts } from '../../state/cluster/use-trend-charts';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { Deferred } from '../../ui/deferred';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { replicaAttributes } from '../../widgets/data-attributes';
-import { QuorumText } from '../../widgets/quorum';
-import { ContactIndicator, StreamDataIndicator } from '../../widgets/replica-status';
-import { TrendPanel } from '../../widgets/trends/trend-chart';
-import { BalancePanel } from './balance-panel';
-import { ConsumersSummary } from './consumers-summary';
-import { FailoverPanel } from './handover-notices';
-import { LastVerified } from './last-verified';
-import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
-import { replicaHref, ReplicaName } from './replica-cells';
-import { StreamStats } from './stream-stats';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useTrendCharts } from '#state/cluster/use-trend-charts.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { Deferred } from '#ui/deferred.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { replicaAttributes } from '#widgets/data-attributes.ts';
+import { QuorumText } from '#widgets/quorum.tsx';
+import { ContactIndicator, StreamDataIndicator } from '#widgets/replica-status.tsx';
+import { TrendPanel } from '#widgets/trends/trend-chart.tsx';
+import { BalancePanel } from './balance-panel.tsx';
+import { ConsumersSummary } from './consumers-summary.tsx';
+import { FailoverPanel } from './handover-notices.tsx';
+import { LastVerified } from './last-verified.tsx';
+import { MirrorsAndSourcesPanel } from './mirrors-sources-panel.tsx';
+import { replicaHref, ReplicaName } from './replica-cells.tsx';
+import { StreamStats } from './stream-stats.tsx';
 
 /** The Overview tab: a stream's state and history, and its replicas and consumers in brief. */
 export function StreamOverview({ stream }: { readonly stream: StreamModel }) {

@@ -1,17 +1,17 @@
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useLevel } from '../../state/sign-in/use-level';
-import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
-import { useMay } from '../../state/sign-in/use-person';
-import { Deferred } from '../../ui/deferred';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { CoverageNote } from '../../widgets/coverage';
-import { Name } from '../../widgets/name';
-import { QuorumText } from '../../widgets/quorum';
-import { LagHistoryPanel } from './lag-history-panel';
-import { LastVerified } from './last-verified';
-import { RaftLogPanel } from './raft-log-panel';
-import { ReplicasTable } from './replicas-table';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { useMoreAccessHref } from '#state/sign-in/use-more-access.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { Deferred } from '#ui/deferred.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { CoverageNote } from '#widgets/coverage.tsx';
+import { Name } from '#widgets/name.tsx';
+import { QuorumText } from '#widgets/quorum.tsx';
+import { LagHistoryPanel } from './lag-history-panel.tsx';
+import { LastVerified } from './last-verified.tsx';
+import { RaftLogPanel } from './raft-log-panel.tsx';
+import { ReplicasTable } from './replicas-table.tsx';
 
 /** The Replicas tab: each replica's statuses, its position in the Raft log, and its lag over time. */
 export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useAccountQuery } from '../../state/account/use-account-query';
-import { useFlows } from '../../state/flows';
-import { formatBytes, formatBytesParts, formatCount, unknownText } from '../../text/format';
-import { StatRow } from '../../ui/key-values';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { MessageTime } from '../../widgets/message-time';
-import { Quantity } from '../../widgets/quantity';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { useFlows } from '#state/flows.tsx';
+import { formatBytes, formatBytesParts, formatCount, unknownText } from '#text/format.ts';
+import { StatRow } from '#ui/key-values.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { MessageTime } from '#widgets/message-time.tsx';
+import { Quantity } from '#widgets/quantity.tsx';
 
 /** A stream's state, as in `nats stream state`, and its fault tolerance. */
 export function StreamStats({ stream }: { readonly stream: StreamModel }) {

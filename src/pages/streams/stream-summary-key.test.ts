@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../testing/builders';
-import { modelOf, streamIn } from '../../testing/replay';
-import { streamSummaryKey } from './stream-summary-key';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { streamSummaryKey } from './stream-summary-key.ts';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 

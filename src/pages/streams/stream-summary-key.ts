@@ -1,6 +1,6 @@
-import { isChanging } from '../../domain/actions/preconditions/group';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { conditionOf, type Condition } from '../../domain/cluster/model/health';
+import { isChanging } from '#domain/actions/preconditions/group.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf, type Condition } from '#domain/cluster/model/health.ts';
 
 /** Picks the sentence that best describes a stream: its condition or a special case. */
 export function streamSummaryKey(stream: StreamModel): Condition | 'offline' | 'named' | 'single' | 'stuckChange' {

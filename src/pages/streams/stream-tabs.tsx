@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useStream } from '../../state/cluster/use-streams';
-import { useFlows } from '../../state/flows';
-import { useClusterKey } from '../../state/use-page-search';
-import { useChosenRange } from '../../state/use-time-range';
-import { formatCount } from '../../text/format';
-import { paths, streamTabs, withRange, type StreamTab } from '../../text/paths';
-import { TableHostContext, useTableHost } from '../../ui/data-table/table-context';
-import { LinkTabs } from '../../ui/link-tabs';
-import { useTranslation } from '../../ui/translate';
-import { ActivityLink } from '../../widgets/activity/activity-link';
-import { consumersOf } from '../../widgets/stream-columns';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { useChosenRange } from '#state/use-time-range.ts';
+import { formatCount } from '#text/format.ts';
+import { paths, streamTabs, withRange, type StreamTab } from '#text/paths.ts';
+import { TableHostContext, useTableHost } from '#ui/data-table/table-context.ts';
+import { LinkTabs } from '#ui/link-tabs.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ActivityLink } from '#widgets/activity/activity-link.tsx';
+import { consumersOf } from '#widgets/stream-columns.tsx';
 
 interface StreamTabsProps {
   readonly stream: StreamKey;

@@ -1,20 +1,20 @@
 import { useMemo } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { hasIssue } from '../../domain/cluster/topology/tally';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
-import { Button } from '../../ui/button';
-import { sortOf, sortText } from '../../ui/data-table/column';
-import { EmptyState } from '../../ui/empty-state';
-import { Select } from '../../ui/field';
-import { FilterField } from '../../ui/filter-field';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { LinkTable } from '../../widgets/topology/link-table';
-import { encodeLinkParam } from '../../widgets/topology/link-text';
-import type { TopologySearch } from './topology-page';
+import type { ServerName } from '#domain/base/ids.ts';
+import { hasIssue } from '#domain/cluster/topology/tally.ts';
+import type { TopologyLink, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { paths } from '#text/paths.ts';
+import { Button } from '#ui/button.tsx';
+import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Select } from '#ui/field.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { LinkTable } from '#widgets/topology/link-table.tsx';
+import { encodeLinkParam } from '#widgets/topology/link-text.ts';
+import type { TopologySearch } from './topology-page.tsx';
 
 interface LinkListProps {
   readonly topology: TopologyModel;

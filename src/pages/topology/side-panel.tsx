@@ -1,21 +1,21 @@
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { hasIssue } from '../../domain/cluster/topology/tally';
-import { topologyIssues, type TopologyIssue } from '../../domain/cluster/topology/topology-issues';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { useClusterKey } from '../../state/use-page-search';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { withLabel } from '../../text/locale';
-import { paths } from '../../text/paths';
-import { Button, IconButton } from '../../ui/button';
-import { Mark } from '../../ui/mark';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { LinkDetails } from '../../widgets/topology/link-details';
-import { useLinkTexts } from '../../widgets/topology/link-text';
+import type { ServerName } from '#domain/base/ids.ts';
+import { hasIssue } from '#domain/cluster/topology/tally.ts';
+import { topologyIssues, type TopologyIssue } from '#domain/cluster/topology/topology-issues.ts';
+import type { TopologyLink, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { withLabel } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { LinkDetails } from '#widgets/topology/link-details.tsx';
+import { useLinkTexts } from '#widgets/topology/link-text.ts';
 
 interface SidePanelProps {
   readonly topology: TopologyModel;

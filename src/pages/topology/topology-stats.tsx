@@ -1,16 +1,16 @@
-import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
-import { worstMark } from '../../domain/cluster/model/marks';
-import { isUp, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
-import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { useRows } from '../../state/engine/use-topic';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, joinSentences } from '../../text/locale';
-import { StatRow } from '../../ui/key-values';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { formatRtt } from '../../widgets/topology/link-text';
+import type { HealthMark as MarkValue } from '#domain/cluster/model/cluster-model.ts';
+import { worstMark } from '#domain/cluster/model/marks.ts';
+import { isUp, linkTallyOf, type LinkTally } from '#domain/cluster/topology/tally.ts';
+import type { LinkKind, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinSentences } from '#text/locale.ts';
+import { StatRow } from '#ui/key-values.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { formatRtt } from '#widgets/topology/link-text.ts';
 
 /** Summarises whether all expected links are up, in one sentence and as counts. */
 export function TopologyStats({ topology }: { readonly topology: TopologyModel }) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { attentionOf } from './attention';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { attentionOf } from './attention.ts';
 
 const incident = (severity: string, triage: string | null = null, more = {}) =>
   ({ id: severity, severity, phase: 'open', since: 0, triage: triage && { kind: triage }, ...more }) as Incident;

@@ -1,6 +1,6 @@
-import { compareSeverity } from '../../domain/cluster/diagnosis/finding';
-import { isIntended, isProblem, isSetAside, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
+import { compareSeverity } from '#domain/cluster/diagnosis/finding.ts';
+import { isIntended, isProblem, isSetAside, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
 
 /** What a wall does about the open incidents. */
 export interface Attention {

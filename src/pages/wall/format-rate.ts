@@ -1,4 +1,4 @@
-import { formatRateParts, joinValueAndUnit } from '../../text/format';
+import { formatRateParts, joinValueAndUnit } from '#text/format.ts';
 
 /** Messages per second without the unit of time: `842`, `1.20 k`. */
 export function formatRateAmount(rate: number | null): string {

@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import { useLayoutEffect, useRef, useState, type ReactElement } from 'react';
-import { useTranslation } from '../../ui/translate';
-import { useScreenful } from './rotation';
-import { screenfulStarts } from './screenfuls';
+import { useTranslation } from '#ui/translate.ts';
+import { useScreenful } from './rotation.ts';
+import { screenfulStarts } from './screenfuls.ts';
 
 /** A longer list would keep the other pages waiting for minutes. */
 const maxRows = 40;

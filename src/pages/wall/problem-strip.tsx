@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
-import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import { joinFacts } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { incidentTone } from '../../widgets/findings/incident-text';
-import { WallHeadline } from './wall-headline';
-import { WallMark } from './wall-mark';
+import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { joinFacts } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { incidentTone } from '#widgets/findings/incident-text.ts';
+import { WallHeadline } from './wall-headline.tsx';
+import { WallMark } from './wall-mark.tsx';
 
 /** Keeps an early warning, or a problem that someone has acknowledged, above every page. */
 export function ProblemStrip({ problems: [worst, ...others] }: { readonly problems: readonly Incident[] }) {

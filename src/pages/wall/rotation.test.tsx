@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { act, cleanup, render } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { PacingContext, useRotation, useScreenful } from './rotation';
-import { screenfulStarts } from './screenfuls';
+import { PacingContext, useRotation, useScreenful } from './rotation.ts';
+import { screenfulStarts } from './screenfuls.ts';
 
 const pages = ['verdict', 'lag', 'events'] as const;
 

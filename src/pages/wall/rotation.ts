@@ -1,6 +1,6 @@
 import { createContext, useCallback, useContext, useEffect, useLayoutEffect, useMemo, useState } from 'react';
-import type { DurationMs } from '../../domain/base/time';
-import type { WallPage, WallSettings } from '../../widgets/wall/wall-settings';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { WallPage, WallSettings } from '#widgets/wall/wall-settings.ts';
 
 /** The longest time for one screenful of a long list (ms). */
 const maxScreenfulTime: DurationMs = 8000;

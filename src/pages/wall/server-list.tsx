@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isInService } from '../../domain/cluster/model/presence';
-import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
-import { compareNames } from '../../lib/compare-names';
-import { useCluster, useServers } from '../../state/cluster/use-rows';
-import { useRowTrends } from '../../state/cluster/use-trends';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../../widgets/name';
-import { isUnremarkable, presenceKey } from '../../widgets/presence';
-import { formatRate } from './format-rate';
-import { PagedList } from './paged-list';
-import { WallRow } from './wall-row';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useRowTrends } from '#state/cluster/use-trends.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { isUnremarkable, presenceKey } from '#widgets/presence.tsx';
+import { formatRate } from './format-rate.ts';
+import { PagedList } from './paged-list.tsx';
+import { WallRow } from './wall-row.tsx';
 
 interface ServerListProps {
   /** What to show of a server that is in service. The others say what is wrong instead. */

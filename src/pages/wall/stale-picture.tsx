@@ -1,11 +1,11 @@
-import { joinFacts } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { formatWhen } from '../../widgets/days';
-import type { Liveness } from '../../widgets/wall/liveness';
-import { ServerRates } from './server-list';
-import { Verdict } from './verdict';
-import { Clock, ClusterName } from './wall-head';
+import { joinFacts } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import type { Liveness } from '#widgets/wall/liveness.ts';
+import { ServerRates } from './server-list.tsx';
+import { Verdict } from './verdict.tsx';
+import { Clock, ClusterName } from './wall-head.tsx';
 
 /** What the wall said when it was last live. */
 export interface LastState {

@@ -1,5 +1,5 @@
-import type { Tone } from '../../ui/tone';
-import { WallMark } from './wall-mark';
+import type { Tone } from '#ui/tone.ts';
+import { WallMark } from './wall-mark.tsx';
 
 interface VerdictProps {
   readonly tone: Tone;

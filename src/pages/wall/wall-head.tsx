@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { useClusterLabel } from '../../state/service/served-cluster';
-import { formatAge } from '../../text/format';
-import { formatClock } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { Name } from '../../widgets/name';
-import type { Liveness } from '../../widgets/wall/liveness';
-import { WallMark } from './wall-mark';
+import { useClusterLabel } from '#state/service/served-cluster.ts';
+import { formatAge } from '#text/format.ts';
+import { formatClock } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { Name } from '#widgets/name.tsx';
+import type { Liveness } from '#widgets/wall/liveness.ts';
+import { WallMark } from './wall-mark.tsx';
 
 interface WallHeadProps {
   readonly liveness: Exclude<Liveness, { readonly state: 'stale' }>;

@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { findingHeadline } from '../../text/findings/finding-text';
-import type { NameReaders } from '../../ui/names/name-scope';
-import { useTranslation } from '../../ui/translate';
-import { withPhase } from '../../widgets/findings/incident-text';
-import { Name } from '../../widgets/name';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { findingHeadline } from '#text/findings/finding-text.ts';
+import type { NameReaders } from '#ui/names/name-scope.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { withPhase } from '#widgets/findings/incident-text.ts';
+import { Name } from '#widgets/name.tsx';
 
 const partsOf = (name: string) => name.split(' / ');
 

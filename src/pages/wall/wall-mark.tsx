@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { createContext, useContext } from 'react';
-import { Mark } from '../../ui/mark';
-import type { Tone } from '../../ui/tone';
+import { Mark } from '#ui/mark.tsx';
+import type { Tone } from '#ui/tone.ts';
 
 /** Whether the data is recent enough for anything to be shown as fine. */
 export const IsLiveContext = createContext(false);

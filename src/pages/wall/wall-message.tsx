@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
-import { formatClock } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import { useNow } from '../../ui/use-now';
-import { WallMark } from './wall-mark';
-import { WallScreen } from './wall-screen';
+import { formatClock } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import { useNow } from '#ui/use-now.ts';
+import { WallMark } from './wall-mark.tsx';
+import { WallScreen } from './wall-screen.tsx';
 
 interface WallMessageProps {
   /** `warn` and `crit` put the title on a band of that colour. */

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { toneText, type Tone } from '../../ui/tone';
-import { WallMark } from './wall-mark';
+import { toneText, type Tone } from '#ui/tone.ts';
+import { WallMark } from './wall-mark.tsx';
 
 interface WallRowProps {
   /** `null`: the row has no state. */

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../testing/state-folder';
-import { readCommandLine } from '../command-line';
-import { readAccess } from './access-setup';
-import { siteOf } from './site';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { readCommandLine } from '#service/command-line.ts';
+import { readAccess } from './access-setup.ts';
+import { siteOf } from './site.ts';
 
 /** Only decides; nothing listens. `FILE` stands for an empty file. */
 function read(words: string) {

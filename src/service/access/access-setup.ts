@@ -1,18 +1,18 @@
 import type { BlockList } from 'node:net';
-import { err, ok, type Result } from '../../lib/result';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { watchCertificate, type Certificate } from '../http/certificate';
-import { readOidcSetup, type OidcSetup } from '../oidc/oidc-setup';
-import type { Terminal } from '../terminal';
-import { readProxies } from './addresses';
-import { passwordFile, tokensFile, type CredentialFile } from './credentials';
-import { watchEntries } from './entry-file';
-import { readExposure, type Exposure } from './exposure';
-import { watchAdminPassword } from './first-administrator';
-import { rolesFile, type RolesFile } from './roles-file';
-import type { ProxyIdentity } from './proxy-way';
-import type { Watched } from './watched';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { watchCertificate, type Certificate } from '#service/http/certificate.ts';
+import { readOidcSetup, type OidcSetup } from '#service/oidc/oidc-setup.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { readProxies } from './addresses.ts';
+import { passwordFile, tokensFile, type CredentialFile } from './credentials.ts';
+import { watchEntries } from './entry-file.ts';
+import { readExposure, type Exposure } from './exposure.ts';
+import { watchAdminPassword } from './first-administrator.ts';
+import { rolesFile, type RolesFile } from './roles-file.ts';
+import type { ProxyIdentity } from './proxy-way.ts';
+import type { Watched } from './watched.ts';
 
 /** Who can reach the service, and how people sign in. `null`: not offered. */
 export interface AccessSetup extends Exposure {

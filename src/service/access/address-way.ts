@@ -1,9 +1,9 @@
-import type { Person } from '../../domain/session/access/roles';
-import { err, ok } from '../../lib/result';
-import type { Decision, HttpRefusal, WayIn } from './admission';
-import type { BrowserSessions } from './browser-sessions';
-import { ownerGrant, readGrant, type Grant } from './grant';
-import { isSame, type Secrets } from './secrets';
+import type { Person } from '#domain/session/access/roles.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Decision, HttpRefusal, WayIn } from './admission.ts';
+import type { BrowserSessions } from './browser-sessions.ts';
+import { ownerGrant, readGrant, type Grant } from './grant.ts';
+import { isSame, type Secrets } from './secrets.ts';
 
 const invalidCode: HttpRefusal = {
   status: 403,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { requestFrom } from '../../testing/http-request';
-import { clientOf, isFromProxy, readProxies } from './addresses';
+import { requestFrom } from '#testing/http-request.ts';
+import { clientOf, isFromProxy, readProxies } from './addresses.ts';
 
 const read = readProxies(['10.0.3.0/24, 192.0.2.7', 'fd00::/8']);
 if (!read.ok) throw new Error(read.error.problem);

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import { BlockList, isIP, isIPv4 } from 'node:net';
-import { err, ok, type Result } from '../../lib/result';
-import { commaList } from '../comma-list';
-import type { StartFailure } from '../failure';
+import { err, ok, type Result } from '#lib/result.ts';
+import { commaList } from '#service/comma-list.ts';
+import type { StartFailure } from '#service/failure.ts';
 
 const loopback = new BlockList();
 loopback.addSubnet('127.0.0.0', 8);

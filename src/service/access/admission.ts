@@ -1,9 +1,9 @@
 import type { IncomingMessage } from 'node:http';
-import type { Person } from '../../domain/session/access/roles';
-import type { SignInMethod, TypedProof } from '../../domain/session/access/sign-in';
-import { ok, type Result } from '../../lib/result';
-import type { Place } from '../http/place';
-import { rightsKey } from './holder';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { SignInMethod, TypedProof } from '#domain/session/access/sign-in.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { Place } from '#service/http/place.ts';
+import { rightsKey } from './holder.ts';
 
 /** Why a request is not served. */
 export interface HttpRefusal {

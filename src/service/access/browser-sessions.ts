@@ -1,15 +1,15 @@
 import type { IncomingMessage } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
-import type { DurationMs } from '../../domain/base/time';
-import type { Person } from '../../domain/session/access/roles';
-import { err, ok } from '../../lib/result';
-import { Serial } from '../../lib/serial';
-import type { AccessLog } from '../log/access-log';
-import { admitWhile, type Admission, type Decision } from './admission';
-import { credentialOf, type CredentialFile } from './credentials';
-import { readGrant, type Grant, type StampedGrant } from './grant';
-import type { Secrets } from './secrets';
-import type { Site } from './site';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { err, ok } from '#lib/result.ts';
+import { Serial } from '#lib/serial.ts';
+import type { AccessLog } from '#service/log/access-log.ts';
+import { admitWhile, type Admission, type Decision } from './admission.ts';
+import { credentialOf, type CredentialFile } from './credentials.ts';
+import { readGrant, type Grant, type StampedGrant } from './grant.ts';
+import type { Secrets } from './secrets.ts';
+import type { Site } from './site.ts';
 
 /** Says whom a grant lets in now. */
 export type PersonOf = (grant: Grant, token: string) => Decision<Person> | Promise<Decision<Person>>;

@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
-import type { Person } from '../../domain/session/access/roles';
-import { err, ok } from '../../lib/result';
-import type { Place } from '../http/place';
-import type { Decision } from './admission';
-import type { Entries, EntryFormat } from './entry-file';
-import { isName, type Grant, type StampedGrant } from './grant';
-import { readLineRoles, rightsIn, unknownLabels, type LineRoles } from './line-roles';
-import { passwordHashPattern } from './password-hash';
-import { noRole, unreadable, withdrawn } from './refusals';
-import { digest } from './secrets';
-import type { Watched } from './watched';
+import type { Person } from '#domain/session/access/roles.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Place } from '#service/http/place.ts';
+import type { Decision } from './admission.ts';
+import type { Entries, EntryFormat } from './entry-file.ts';
+import { isName, type Grant, type StampedGrant } from './grant.ts';
+import { readLineRoles, rightsIn, unknownLabels, type LineRoles } from './line-roles.ts';
+import { passwordHashPattern } from './password-hash.ts';
+import { noRole, unreadable, withdrawn } from './refusals.ts';
+import { digest } from './secrets.ts';
+import type { Watched } from './watched.ts';
 
 /** A line `name:role:hash` of the password file or the tokens file. */
 export interface Credential {

@@ -1,9 +1,9 @@
 import { open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { err, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { errorCode, unlessMissing } from '../state/files';
+import { err, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { errorCode, unlessMissing } from '#service/state/files.ts';
 
 /** Waiting for another command, in steps of 100 ms. */
 const maxWaits = 30;

@@ -1,9 +1,9 @@
-import { err, ok, type Result } from '../../lib/result';
-import { unicodeText } from '../../lib/unicode-text';
-import type { StartFailure } from '../failure';
-import { readSmallFile } from '../nats/small-file';
-import type { Terminal } from '../terminal';
-import { watch, type Watched } from './watched';
+import { err, ok, type Result } from '#lib/result.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { readSmallFile } from '#service/nats/small-file.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { watch, type Watched } from './watched.ts';
 
 /** A kind of file with one entry a line, each with a name. */
 export interface EntryFormat<T> {

@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
-import { err, ok, type Result } from '../../lib/result';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { isLoopback } from './addresses';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { isLoopback } from './addresses.ts';
 
 /** Who can reach the service. */
 export interface Exposure {

@@ -1,12 +1,12 @@
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { readSecretFile } from '../read-secret';
-import type { Terminal } from '../terminal';
-import type { CredentialFile } from './credentials';
-import type { LineRoles } from './line-roles';
-import { repeatableHash } from './password-hash';
-import { checkPassword } from './password-prompt';
-import { watch } from './watched';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { readSecretFile } from '#service/read-secret.ts';
+import type { Terminal } from '#service/terminal.ts';
+import type { CredentialFile } from './credentials.ts';
+import type { LineRoles } from './line-roles.ts';
+import { repeatableHash } from './password-hash.ts';
+import { checkPassword } from './password-prompt.ts';
+import { watch } from './watched.ts';
 
 export const firstAdministrator = 'admin';
 

@@ -1,14 +1,14 @@
 import type { IncomingMessage } from 'node:http';
-import { may, type Operation } from '../../contract/contract';
-import type { SignInMethod } from '../../domain/session/access/sign-in';
-import { err, type Result } from '../../lib/result';
-import type { HttpCall, Place } from '../http/place';
-import type { AccessLog } from '../log/access-log';
-import type { ServedCluster, ServedClusters } from '../served-cluster';
-import type { Admission, Decision, HttpRefusal, Proof, WayIn } from './admission';
-import { notSignedIn } from './refusals';
-import { bearerOf, isSame } from './secrets';
-import type { Site } from './site';
+import { may, type Operation } from '#contract/contract.ts';
+import type { SignInMethod } from '#domain/session/access/sign-in.ts';
+import { err, type Result } from '#lib/result.ts';
+import type { HttpCall, Place } from '#service/http/place.ts';
+import type { AccessLog } from '#service/log/access-log.ts';
+import type { ServedCluster, ServedClusters } from '#service/served-cluster.ts';
+import type { Admission, Decision, HttpRefusal, Proof, WayIn } from './admission.ts';
+import { notSignedIn } from './refusals.ts';
+import { bearerOf, isSame } from './secrets.ts';
+import type { Site } from './site.ts';
 
 const foreignOrigin: HttpRefusal = { status: 403, text: 'Only the pages of this service may use it.' };
 const unknownProgram: HttpRefusal = {

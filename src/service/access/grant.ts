@@ -1,8 +1,8 @@
 import { userInfo } from 'node:os';
 import * as v from 'valibot';
-import { accountId } from '../../domain/base/ids';
-import { roles } from '../../domain/session/access/roles';
-import { parseJson } from '../state/json-file';
+import { accountId } from '#domain/base/ids.ts';
+import { roles } from '#domain/session/access/roles.ts';
+import { parseJson } from '#service/state/json-file.ts';
 
 const grantSchema = v.variant('by', [
   v.object({ by: v.literal('address'), name: v.string(), role: v.picklist(roles) }),

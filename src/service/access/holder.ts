@@ -1,4 +1,4 @@
-import type { Person } from '../../domain/session/access/roles';
+import type { Person } from '#domain/session/access/roles.ts';
 
 /** What a person's downloads, pages and tokens are kept under. Two accounts may each have a person of the same name. */
 export function holderKey({ name, account }: Person): string {

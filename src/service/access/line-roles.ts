@@ -1,8 +1,8 @@
-import { accountId, type AccountId } from '../../domain/base/ids';
-import { roles, type Role } from '../../domain/session/access/roles';
-import { err, ok, type Result } from '../../lib/result';
-import { nearest } from '../nearest';
-import { isAccountName } from './holder';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import { roles, type Role } from '#domain/session/access/roles.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { nearest } from '#service/nearest.ts';
+import { isAccountName } from './holder.ts';
 
 /** A role, in a whole cluster or in one account. */
 export interface LineRights {

@@ -1,8 +1,8 @@
-import { accountId, type AccountId } from '../../domain/base/ids';
-import { roles, type Role } from '../../domain/session/access/roles';
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { accountRule, isAccountName } from './holder';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import { roles, type Role } from '#domain/session/access/roles.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { accountRule, isAccountName } from './holder.ts';
 
 const text = { type: 'string' } as const;
 

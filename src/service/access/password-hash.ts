@@ -1,5 +1,5 @@
 import { randomBytes, scrypt, scryptSync, timingSafeEqual } from 'node:crypto';
-import { digest } from './secrets';
+import { digest } from './secrets.ts';
 
 /** 32 MiB for each hash. One cost for all, so that the time of a check does not tell which names exist. */
 const cost = { N: 2 ** 15, r: 8, p: 3, maxmem: 64 * 1024 * 1024 };

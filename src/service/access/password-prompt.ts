@@ -1,9 +1,9 @@
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { err, ok, type Result } from '../../lib/result';
-import { unicodeText } from '../../lib/unicode-text';
-import type { StartFailure } from '../failure';
+import { err, ok, type Result } from '#lib/result.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from '#service/failure.ts';
 
 const minLength = 12;
 const maxLength = 128;

@@ -1,14 +1,14 @@
 import type { BlockList } from 'node:net';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import type { Terminal } from '../terminal';
-import { clientOf } from './addresses';
-import type { HttpRefusal, WayIn } from './admission';
-import type { BrowserSessions } from './browser-sessions';
-import { grantOf, holderOf, type CredentialFile } from './credentials';
-import { isPassword } from './password-hash';
-import { unreadable } from './refusals';
-import { Throttle } from './throttle';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { clientOf } from './addresses.ts';
+import type { HttpRefusal, WayIn } from './admission.ts';
+import type { BrowserSessions } from './browser-sessions.ts';
+import { grantOf, holderOf, type CredentialFile } from './credentials.ts';
+import { isPassword } from './password-hash.ts';
+import { unreadable } from './refusals.ts';
+import { Throttle } from './throttle.ts';
 
 const wrong: HttpRefusal = { status: 401, text: 'The name or the password is wrong.' };
 

@@ -1,13 +1,13 @@
 import { chmodSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ok } from '../../lib/result';
-import { temporaryFolder } from '../../testing/state-folder';
-import { readCommandLine } from '../command-line';
-import { hashToken, passwordFile, tokensFile } from './credentials';
-import { readEntryFile } from './entry-file';
-import { isPassword } from './password-hash';
-import { runPeopleCommand } from './people-command';
+import { ok } from '#lib/result.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { readCommandLine } from '#service/command-line.ts';
+import { hashToken, passwordFile, tokensFile } from './credentials.ts';
+import { readEntryFile } from './entry-file.ts';
+import { isPassword } from './password-hash.ts';
+import { runPeopleCommand } from './people-command.ts';
 
 const hash = hashToken('one');
 

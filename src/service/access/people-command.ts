@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
-import { err, ok, type Result } from '../../lib/result';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { hashToken, newToken, passwordFile, tokensFile, type Credential } from './credentials';
-import { editFile } from './edit-file';
-import { readEntryFile, type EntryFile } from './entry-file';
-import { isName, nameRule } from './grant';
-import { lineRolesText, type LineRoles } from './line-roles';
-import { readAccount, readRole } from './options';
-import { hashPassword } from './password-hash';
-import { rolesAfter } from './role-change';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { hashToken, newToken, passwordFile, tokensFile, type Credential } from './credentials.ts';
+import { editFile } from './edit-file.ts';
+import { readEntryFile, type EntryFile } from './entry-file.ts';
+import { isName, nameRule } from './grant.ts';
+import { lineRolesText, type LineRoles } from './line-roles.ts';
+import { readAccount, readRole } from './options.ts';
+import { hashPassword } from './password-hash.ts';
+import { rolesAfter } from './role-change.ts';
 
 const kinds = {
   user: { flag: 'auth-passwords', format: passwordFile },

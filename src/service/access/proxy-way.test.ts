@@ -1,10 +1,10 @@
 import { BlockList } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ok } from '../../lib/result';
-import { requestFrom } from '../../testing/http-request';
-import type { Place } from '../http/place';
-import { rolesFile } from './roles-file';
-import { proxyLease, proxyWay } from './proxy-way';
+import { ok } from '#lib/result.ts';
+import { requestFrom } from '#testing/http-request.ts';
+import type { Place } from '#service/http/place.ts';
+import { rolesFile } from './roles-file.ts';
+import { proxyLease, proxyWay } from './proxy-way.ts';
 
 async function admit(entries: Record<string, string>, name: string, groups = '', page = '', groupsSeparator = ',') {
   const proxies = new BlockList();

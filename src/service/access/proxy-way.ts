@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { BlockList } from 'node:net';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import type { Terminal } from '../terminal';
-import { isFromProxy } from './addresses';
-import { admitWhile, type WayIn } from './admission';
-import { badIdentity } from './refusals';
-import { isOutsideName, personByRoles, type RolesFile } from './roles-file';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { isFromProxy } from './addresses.ts';
+import { admitWhile, type WayIn } from './admission.ts';
+import { badIdentity } from './refusals.ts';
+import { isOutsideName, personByRoles, type RolesFile } from './roles-file.ts';
 
 /** The headers in which a proxy names the person and their groups, in lower case, and the roles of these. */
 export interface ProxyIdentity {

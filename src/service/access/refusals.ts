@@ -1,7 +1,7 @@
-import { roleNeededFor, type Operation } from '../../contract/contract';
-import type { Person } from '../../domain/session/access/roles';
-import { signInHeaders, type SignInRefusal } from '../../domain/session/access/sign-in';
-import type { HttpRefusal } from './admission';
+import { roleNeededFor, type Operation } from '#contract/contract.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { signInHeaders, type SignInRefusal } from '#domain/session/access/sign-in.ts';
+import type { HttpRefusal } from './admission.ts';
 
 export const notSignedIn: HttpRefusal = { status: 401, text: 'This browser is not signed in.' };
 

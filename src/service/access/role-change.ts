@@ -1,6 +1,6 @@
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { lineRolesText, readLineRoles, type LineRights, type LineRoles } from './line-roles';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { lineRolesText, readLineRoles, type LineRights, type LineRoles } from './line-roles.ts';
 
 /** What `conclave user` or `conclave token` was told about roles. */
 export interface RoleChange {

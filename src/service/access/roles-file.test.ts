@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Place } from '../http/place';
-import { hashToken, tokensFile } from './credentials';
-import { watchEntries } from './entry-file';
-import { personByRoles, rolesFile } from './roles-file';
+import type { Place } from '#service/http/place.ts';
+import { hashToken, tokensFile } from './credentials.ts';
+import { watchEntries } from './entry-file.ts';
+import { personByRoles, rolesFile } from './roles-file.ts';
 
 const inProd = { cluster: { labelInRoles: 'prod' } } as unknown as Place;
 

@@ -1,10 +1,10 @@
-import { roles, type Person } from '../../domain/session/access/roles';
-import { err, ok, type Result } from '../../lib/result';
-import type { Place } from '../http/place';
-import type { HttpRefusal } from './admission';
-import type { Entries, EntryFile, EntryFormat, LineDoubt } from './entry-file';
-import { isName } from './grant';
-import { isListOfNames, looseName, namesMeant, strictName } from './line-names';
+import { roles, type Person } from '#domain/session/access/roles.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { Place } from '#service/http/place.ts';
+import type { HttpRefusal } from './admission.ts';
+import type { Entries, EntryFile, EntryFormat, LineDoubt } from './entry-file.ts';
+import { isName } from './grant.ts';
+import { isListOfNames, looseName, namesMeant, strictName } from './line-names.ts';
 import {
   commonRights,
   lineRolesText,
@@ -13,9 +13,9 @@ import {
   unknownLabels,
   type LineRights,
   type LineRoles,
-} from './line-roles';
-import { noRole, unreadable } from './refusals';
-import type { Watched } from './watched';
+} from './line-roles.ts';
+import { noRole, unreadable } from './refusals.ts';
+import type { Watched } from './watched.ts';
 
 interface RolesLine {
   readonly given: LineRoles;

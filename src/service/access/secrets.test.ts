@@ -1,8 +1,8 @@
 import { readdirSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../testing/state-folder';
-import { browserTokens, oneTimeCodes, Secrets } from './secrets';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { browserTokens, oneTimeCodes, Secrets } from './secrets.ts';
 
 const hour = 3_600_000;
 

@@ -1,10 +1,10 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
-import type { DurationMs } from '../../domain/base/time';
-import { Serial } from '../../lib/serial';
-import { readStateFile, replaceOrHold, stateFilesIn } from '../state/replace-file';
-import { decrypt, encrypt } from './cipher';
+import type { DurationMs } from '#domain/base/time.ts';
+import { Serial } from '#lib/serial.ts';
+import { readStateFile, replaceOrHold, stateFilesIn } from '#service/state/replace-file.ts';
+import { decrypt, encrypt } from './cipher.ts';
 
 const day: DurationMs = 24 * 3_600_000;
 /** A further secret with the same note replaces the oldest, so that nobody can fill the disk by signing in. */

@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http';
-import type { DurationMs } from '../../domain/base/time';
-import { browserKeyHeader, browserKeyProtocol } from '../../domain/session/access/sign-in';
-import { isLoopback } from './addresses';
-import type { HttpRefusal } from './admission';
-import { decrypt, encrypt } from './cipher';
-import type { Exposure } from './exposure';
-import { protocolsOf } from './secrets';
+import type { DurationMs } from '#domain/base/time.ts';
+import { browserKeyHeader, browserKeyProtocol } from '#domain/session/access/sign-in.ts';
+import { isLoopback } from './addresses.ts';
+import type { HttpRefusal } from './admission.ts';
+import { decrypt, encrypt } from './cipher.ts';
+import type { Exposure } from './exposure.ts';
+import { protocolsOf } from './secrets.ts';
 
 /** Where browsers reach the service. `X-Forwarded-Host` and its like are never read, because anyone can send them. */
 export class Site {

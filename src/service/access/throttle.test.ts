@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { err, ok } from '../../lib/result';
-import { Throttle } from './throttle';
+import { err, ok } from '#lib/result.ts';
+import { Throttle } from './throttle.ts';
 
 const right = () => Promise.resolve(true);
 const wrong = () => Promise.resolve(false);

@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
 
 const freeFailures = 5;
 /** Short, because the name's owner may share the address of whoever guesses (ms). */

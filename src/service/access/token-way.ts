@@ -1,10 +1,10 @@
-import { err, ok, type Result } from '../../lib/result';
-import { admitWhile, type HttpRefusal, type WayIn } from './admission';
-import type { BrowserSessions } from './browser-sessions';
-import { grantOf, hashToken, holderOf, tokenPrefix, type CredentialFile } from './credentials';
-import type { Grant } from './grant';
-import { unreadable } from './refusals';
-import { bearerOf } from './secrets';
+import { err, ok, type Result } from '#lib/result.ts';
+import { admitWhile, type HttpRefusal, type WayIn } from './admission.ts';
+import type { BrowserSessions } from './browser-sessions.ts';
+import { grantOf, hashToken, holderOf, tokenPrefix, type CredentialFile } from './credentials.ts';
+import type { Grant } from './grant.ts';
+import { unreadable } from './refusals.ts';
+import { bearerOf } from './secrets.ts';
 
 const unknownToken: HttpRefusal = { status: 401, text: 'This token is unknown or has been removed.' };
 

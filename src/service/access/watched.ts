@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
-import { ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { errorCode } from '../state/files';
-import type { Terminal } from '../terminal';
+import { ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { errorCode } from '#service/state/files.ts';
+import type { Terminal } from '#service/terminal.ts';
 
 /** What some files say now. The same object until one of them changes. */
 export type Watched<T> = () => Result<T, StartFailure>;

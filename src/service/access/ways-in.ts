@@ -1,13 +1,13 @@
-import type { ServiceSetup } from '../read-setup';
-import type { Terminal } from '../terminal';
-import { addressWay } from './address-way';
-import type { WayIn } from './admission';
-import type { BrowserSessions } from './browser-sessions';
-import { firstAdministrator } from './first-administrator';
-import { passwordWay } from './password-way';
-import { proxyWay } from './proxy-way';
-import { oneTimeCodes } from './secrets';
-import { bearerWay, tokenWay } from './token-way';
+import type { ServiceSetup } from '#service/read-setup.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { addressWay } from './address-way.ts';
+import type { WayIn } from './admission.ts';
+import type { BrowserSessions } from './browser-sessions.ts';
+import { firstAdministrator } from './first-administrator.ts';
+import { passwordWay } from './password-way.ts';
+import { proxyWay } from './proxy-way.ts';
+import { oneTimeCodes } from './secrets.ts';
+import { bearerWay, tokenWay } from './token-way.ts';
 
 /** The ways in for people, in the order in which the gate asks them. One-time addresses work whatever else is broken. */
 export function waysForPeople(

@@ -1,14 +1,14 @@
 import { buffer } from 'node:stream/consumers';
-import { may } from '../../contract/contract';
-import { parseJsonText } from '../../domain/config/schema/json-text';
-import { decodeText } from '../../lib/unicode-text';
-import type { Gate } from '../access/gate';
-import { forbidden, noTenants } from '../access/refusals';
-import type { HttpCall } from '../http/place';
-import { sendJson } from '../http/reply';
-import { apiError, type ApiResponse } from './endpoint';
-import { apiPath, endpoints } from './endpoints';
-import { openApiDocument } from './openapi';
+import { may } from '#contract/contract.ts';
+import { parseJsonText } from '#domain/config/schema/json-text.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import type { Gate } from '#service/access/gate.ts';
+import { forbidden, noTenants } from '#service/access/refusals.ts';
+import type { HttpCall } from '#service/http/place.ts';
+import { sendJson } from '#service/http/reply.ts';
+import { apiError, type ApiResponse } from './endpoint.ts';
+import { apiPath, endpoints } from './endpoints.ts';
+import { openApiDocument } from './openapi.ts';
 
 const maxBodyBytes = 64 * 1024;
 

@@ -1,14 +1,14 @@
-import { may } from '../../contract/contract';
-import type { Rate } from '../../contract/limits';
-import type { Person } from '../../domain/session/access/roles';
-import { tenantOf } from '../../engine/tenant/tenants';
-import { invariant } from '../../lib/invariant';
-import { englishTranslator } from '../../text/english';
-import type { OpenCluster } from '../clusters/open-cluster';
-import { Allowance } from '../guard/allowance';
-import { MaintenanceGate } from '../maintenance/maintenance-gate';
-import { apiError, type ApiResponse } from './endpoint';
-import { endpoints } from './endpoints';
+import { may } from '#contract/contract.ts';
+import type { Rate } from '#contract/limits.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { tenantOf } from '#engine/tenant/tenants.ts';
+import { invariant } from '#lib/invariant.ts';
+import { englishTranslator } from '#text/english.ts';
+import type { OpenCluster } from '#service/clusters/open-cluster.ts';
+import { Allowance } from '#service/guard/allowance.ts';
+import { MaintenanceGate } from '#service/maintenance/maintenance-gate.ts';
+import { apiError, type ApiResponse } from './endpoint.ts';
+import { endpoints } from './endpoints.ts';
 
 /** Of each person but tenants, who have their own limits. Each page of a list sorts its rows. */
 const readRate: Rate = { burst: 500, perSecond: 50 };

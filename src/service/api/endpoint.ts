@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { Operation } from '../../contract/contract';
-import type { Person } from '../../domain/session/access/roles';
-import type { SessionHolder } from '../../engine/session/session-holder';
-import type { Translate } from '../../text/translator';
-import type { MaintenanceGate } from '../maintenance/maintenance-gate';
+import type { Operation } from '#contract/contract.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
+import type { Translate } from '#text/translator.ts';
+import type { MaintenanceGate } from '#service/maintenance/maintenance-gate.ts';
 
 export interface ApiResponse {
   readonly status: number;

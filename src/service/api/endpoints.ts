@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
-import { reportDocument } from '../../text/report/report-document';
-import { incidentFor } from '../guard/conceal';
-import { reportOfView } from '../report/report-of-view';
-import { endpoint, type ApiEndpoint } from './endpoint';
-import { onePage } from './paging';
-import { consumerJson, grantJson, incidentJson, serverJson, streamJson } from './rows';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import { reportDocument } from '#text/report/report-document.ts';
+import { incidentFor } from '#service/guard/conceal.ts';
+import { reportOfView } from '#service/report/report-of-view.ts';
+import { endpoint, type ApiEndpoint } from './endpoint.ts';
+import { onePage } from './paging.ts';
+import { consumerJson, grantJson, incidentJson, serverJson, streamJson } from './rows.ts';
 import {
   assetQuery,
   beginRequest,
@@ -22,8 +22,8 @@ import {
   streamBody,
   verdictBody,
   type GateBody,
-} from './schemas';
-import { verdictJson } from './verdict';
+} from './schemas.ts';
+import { verdictJson } from './verdict.ts';
 
 export const apiPath = '/api/v1';
 

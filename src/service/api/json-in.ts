@@ -1,4 +1,4 @@
-import { decodeText } from '../../lib/unicode-text';
+import { decodeText } from '#lib/unicode-text.ts';
 
 /** `null` if the bytes are no JSON. */
 export function jsonIn(bytes: Uint8Array): unknown {

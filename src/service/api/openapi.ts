@@ -1,9 +1,9 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
-import { roleNeededFor, ruleOf } from '../../contract/contract';
-import type { ApiEndpoint } from './endpoint';
-import { endpoints } from './endpoints';
-import { errorBody } from './schemas';
+import { roleNeededFor, ruleOf } from '#contract/contract.ts';
+import type { ApiEndpoint } from './endpoint.ts';
+import { endpoints } from './endpoints.ts';
+import { errorBody } from './schemas.ts';
 
 const errors = {
   400: 'The query or the body is invalid.',

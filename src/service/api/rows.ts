@@ -1,17 +1,17 @@
 /** The model's rows as the API gives them. */
 import type * as v from 'valibot';
-import { pageHolder, type StopGrant } from '../../domain/actions/maintenance/stop-grant';
-import type { Count } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { ConsumerModel, Presence, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isInLameDuck, isLate, isNotResponding, isResponding } from '../../domain/cluster/model/presence';
-import { describeFinding } from '../../text/findings/finding-text';
-import type { Translate } from '../../text/translator';
-import { streamStateOf } from '../metrics/metrics';
-import { isoTime } from '../webhook/message';
-import type { consumerBody, GateBody, IncidentBody, serverBody, streamBody } from './schemas';
+import { pageHolder, type StopGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { ConsumerModel, Presence, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInLameDuck, isLate, isNotResponding, isResponding } from '#domain/cluster/model/presence.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import type { Translate } from '#text/translator.ts';
+import { streamStateOf } from '#service/metrics/metrics.ts';
+import { isoTime } from '#service/webhook/message.ts';
+import type { consumerBody, GateBody, IncidentBody, serverBody, streamBody } from './schemas.ts';
 
 export const timeOf = (ms: number | null) => (ms === null ? null : isoTime(ms));
 const countOf = (value: Count | null = null) => (typeof value === 'bigint' ? String(value) : value);

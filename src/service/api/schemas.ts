@@ -1,8 +1,8 @@
 /** The bodies of `/api/v1`. Fields may be added, but none is renamed or removed. */
 import * as v from 'valibot';
-import { longestGrant } from '../../domain/actions/maintenance/stop-grant';
-import { severities } from '../../domain/cluster/diagnosis/finding';
-import { streamStates } from '../metrics/metrics';
+import { longestGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import { severities } from '#domain/cluster/diagnosis/finding.ts';
+import { streamStates } from '#service/metrics/metrics.ts';
 
 const about = <Schema extends v.GenericSchema>(schema: Schema, text: string) => v.pipe(schema, v.description(text));
 const whole = v.pipe(v.number(), v.integer());

@@ -1,9 +1,9 @@
-import { levelOf, type AccessLevel } from '../../domain/session/access/levels';
-import type { SessionHolder } from '../../engine/session/session-holder';
-import { overviewHeadline } from '../../text/overview-headline';
-import type { Translate } from '../../text/translator';
-import { timeOf } from './rows';
-import type { VerdictBody } from './schemas';
+import { levelOf, type AccessLevel } from '#domain/session/access/levels.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
+import { overviewHeadline } from '#text/overview-headline.ts';
+import type { Translate } from '#text/translator.ts';
+import { timeOf } from './rows.ts';
+import type { VerdictBody } from './schemas.ts';
 
 const statuses: Readonly<Record<VerdictBody['verdict'], VerdictBody['status']>> = {
   healthy: 'good',

@@ -1,15 +1,15 @@
-import type { DurationMs } from '../../domain/base/time';
-import { systemClock } from '../../engine/system-clock';
-import { ok, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { serviceClient, type AskService } from '../api/client';
-import { incidentBody, pageOf, verdictBody, type IncidentBody } from '../api/schemas';
-import { stillJudging, unknownVerdict } from '../api/verdict';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { durationFlag, withDeadline, type TaskContext } from '../task';
-import { checkReport, checkText, type CheckReport } from './report';
-import { singleLook } from './single-look';
+import type { DurationMs } from '#domain/base/time.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { serviceClient, type AskService } from '#service/api/client.ts';
+import { incidentBody, pageOf, verdictBody, type IncidentBody } from '#service/api/schemas.ts';
+import { stillJudging, unknownVerdict } from '#service/api/verdict.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { durationFlag, withDeadline, type TaskContext } from '#service/task.ts';
+import { checkReport, checkText, type CheckReport } from './report.ts';
+import { singleLook } from './single-look.ts';
 
 /** Those of Nagios. */
 export const checkCodes = { good: 0, warning: 1, critical: 2, unknown: 3 } as const;

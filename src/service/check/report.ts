@@ -1,6 +1,6 @@
-import { compareSeverity } from '../../domain/cluster/diagnosis/finding';
-import { literal } from '../../text/literal';
-import type { IncidentBody, VerdictBody } from '../api/schemas';
+import { compareSeverity } from '#domain/cluster/diagnosis/finding.ts';
+import { literal } from '#text/literal.ts';
+import type { IncidentBody, VerdictBody } from '#service/api/schemas.ts';
 
 /** What `conclave check --json` prints. */
 export interface CheckReport extends VerdictBody {

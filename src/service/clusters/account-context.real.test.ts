@@ -1,16 +1,16 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import { choosePort, releasePort } from '../../../scripts/cluster/ports.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { natsHome, valueOf } from '../../testing/nats-home';
-import { temporaryFolder } from '../../testing/state-folder';
-import { newContentTotal } from '../guard/content-ledger';
-import { lockStateFolder } from '../state/state-folder';
-import type { Terminal } from '../terminal';
-import { openCluster } from './open-cluster';
-import { readClusters } from './read-clusters';
+import { startCluster, type Cluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { newContentTotal } from '#service/guard/content-ledger.ts';
+import { lockStateFolder } from '#service/state/state-folder.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { openCluster } from './open-cluster.ts';
+import { readClusters } from './read-clusters.ts';
 
 const { path: binary } = await ensureNatsServer({ line: newestLine });
 

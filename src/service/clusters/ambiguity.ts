@@ -1,6 +1,6 @@
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import type { NatsTarget, TargetFlags } from '../nats/target';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { NatsTarget, TargetFlags } from '#service/nats/target.ts';
 
 /** Each cluster takes a thread, and the switch shows them all without scrolling. */
 export const maxClusters = 10;

@@ -4,18 +4,18 @@
  */
 import type { MessagePort, Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
-import type { AuditedWallChange } from '../../contract/features/routes';
-import type { Person } from '../../domain/session/access/roles';
-import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
-import type { Result } from '../../lib/result';
-import type { ClusterApi } from '../api/cluster-api';
-import type { StartFailure } from '../failure';
-import type { FileCalls } from '../files/file-calls';
-import type { OtherClusters, SiteCall } from '../handovers/other-sites';
-import type { Metric } from '../metrics/metrics';
-import type { LockedFolder } from '../state/state-folder';
-import type { Terminal } from '../terminal';
-import type { ListedState } from './cluster-list';
+import type { AuditedWallChange } from '#contract/features/routes.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { WebhookStatus } from '#domain/session/installation/webhook-status.ts';
+import type { Result } from '#lib/result.ts';
+import type { ClusterApi } from '#service/api/cluster-api.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { FileCalls } from '#service/files/file-calls.ts';
+import type { OtherClusters, SiteCall } from '#service/handovers/other-sites.ts';
+import type { Metric } from '#service/metrics/metrics.ts';
+import type { LockedFolder } from '#service/state/state-folder.ts';
+import type { Terminal } from '#service/terminal.ts';
+import type { ListedState } from './cluster-list.ts';
 
 export interface ClusterCalls extends FileCalls {
   /** Resolves after the first attempt to sign in. `url` is where the service listens. */

@@ -5,15 +5,15 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { lastServers } from '../known-servers';
-import { unlessMissing } from '../state/files';
-import { readJsonFile } from '../state/json-file';
-import { replaceOrHold } from '../state/replace-file';
-import { runningAt } from '../state/state-folder';
-import { readWalls } from '../walls/wall-file';
-import type { ClusterSetup, ClusterSetups } from './read-clusters';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { lastServers } from '#service/known-servers.ts';
+import { unlessMissing } from '#service/state/files.ts';
+import { readJsonFile } from '#service/state/json-file.ts';
+import { replaceOrHold } from '#service/state/replace-file.ts';
+import { runningAt } from '#service/state/state-folder.ts';
+import { readWalls } from '#service/walls/wall-file.ts';
+import type { ClusterSetup, ClusterSetups } from './read-clusters.ts';
 
 type Warn = (text: string) => void;
 

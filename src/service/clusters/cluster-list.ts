@@ -1,6 +1,6 @@
-import { worstState } from '../../domain/cluster/diagnosis/worst-state';
-import type { ListedCluster } from '../../domain/session/installation/served-clusters';
-import type { SessionHolder } from '../../engine/session/session-holder';
+import { worstState } from '#domain/cluster/diagnosis/worst-state.ts';
+import type { ListedCluster } from '#domain/session/installation/served-clusters.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
 
 export type ListedState = Omit<ListedCluster, 'id' | 'label'>;
 

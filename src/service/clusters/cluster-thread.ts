@@ -1,16 +1,16 @@
 import type { MessagePort } from 'node:worker_threads';
-import type { DurationMs } from '../../domain/base/time';
-import { systemClock } from '../../engine/system-clock';
-import { invariant } from '../../lib/invariant';
-import type { ServiceFlags } from '../command-line';
-import type { ContentTotal } from '../guard/content-ledger';
-import { keepHeapSmall } from '../memory';
-import { StateDisk } from '../state/state-disk';
-import type { Terminal } from '../terminal';
-import { readWebhookSetup } from '../webhook/setup';
-import { openCluster } from './open-cluster';
-import { readClusters, type ClusterSetup } from './read-clusters';
-import { serveCalls } from './serve-calls';
+import type { DurationMs } from '#domain/base/time.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { invariant } from '#lib/invariant.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { ContentTotal } from '#service/guard/content-ledger.ts';
+import { keepHeapSmall } from '#service/memory.ts';
+import { StateDisk } from '#service/state/state-disk.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { readWebhookSetup } from '#service/webhook/setup.ts';
+import { openCluster } from './open-cluster.ts';
+import { readClusters, type ClusterSetup } from './read-clusters.ts';
+import { serveCalls } from './serve-calls.ts';
 
 /** How soon a cluster's pages say that the service cannot write its own files (ms). */
 const diskCheck: DurationMs = 1000;

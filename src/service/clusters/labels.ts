@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { findContext } from '../nats/contexts';
+import { findContext } from '#service/nats/contexts.ts';
 
 /** The value of `--context`: `CONTEXT` or `LABEL=CONTEXT`. */
 export interface LabelledContext {

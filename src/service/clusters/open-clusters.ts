@@ -1,13 +1,13 @@
-import { localMs } from '../../domain/base/time';
-import { FaultReporter } from '../../engine/session/fault';
-import { invariant } from '../../lib/invariant';
-import { ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import type { ServiceSetup } from '../read-setup';
-import { ServedCluster, type ServedClusters } from '../served-cluster';
-import { terminalOf, type Terminal } from '../terminal';
-import { runCluster } from './run-cluster';
-import { openServiceState } from './service-state';
+import { localMs } from '#domain/base/time.ts';
+import { FaultReporter } from '#engine/session/fault.ts';
+import { invariant } from '#lib/invariant.ts';
+import { ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { ServiceSetup } from '#service/read-setup.ts';
+import { ServedCluster, type ServedClusters } from '#service/served-cluster.ts';
+import { terminalOf, type Terminal } from '#service/terminal.ts';
+import { runCluster } from './run-cluster.ts';
+import { openServiceState } from './service-state.ts';
 
 /** The service's clusters, with their state folders locked. */
 export interface OpenClusters {

@@ -1,15 +1,15 @@
-import { invariant } from '../../lib/invariant';
-import { err, ok, type Result } from '../../lib/result';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { isMonitorAlone, namingServer, readMonitors, type MonitorAddress } from '../monitoring/read-monitors';
-import { resolveAccountTarget, resolveTarget, type NatsTarget } from '../nats/target';
-import { readSettings, type ClusterConfig } from '../settings';
-import { safeName } from '../state/safe-name';
-import { terminalOf, type Terminal } from '../terminal';
-import { ambiguousClusters, ambiguousOptions, foreignAccount, type LabelledTarget } from './ambiguity';
-import { forCluster, splitLabel } from './labels';
-import { readStreaming, type StreamingSetup } from './read-streaming';
+import { invariant } from '#lib/invariant.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { isMonitorAlone, namingServer, readMonitors, type MonitorAddress } from '#service/monitoring/read-monitors.ts';
+import { resolveAccountTarget, resolveTarget, type NatsTarget } from '#service/nats/target.ts';
+import { readSettings, type ClusterConfig } from '#service/settings.ts';
+import { safeName } from '#service/state/safe-name.ts';
+import { terminalOf, type Terminal } from '#service/terminal.ts';
+import { ambiguousClusters, ambiguousOptions, foreignAccount, type LabelledTarget } from './ambiguity.ts';
+import { forCluster, splitLabel } from './labels.ts';
+import { readStreaming, type StreamingSetup } from './read-streaming.ts';
 
 /** What the command line says about one cluster. */
 export interface ClusterSetup extends ClusterConfig {

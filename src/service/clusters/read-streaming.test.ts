@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { natsHome, valueOf } from '../../testing/nats-home';
-import { readCommandLine } from '../command-line';
-import { readClusters } from './read-clusters';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { readCommandLine } from '#service/command-line.ts';
+import { readClusters } from './read-clusters.ts';
 
 function read(words: string) {
   const home = natsHome();

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { monitorOrigin, streamingClusterId } from '../../domain/session/installation/streaming-setting.ts';
-import type { StreamingSignIn } from '../../domain/streaming/system/system';
-import { err, ok, type Result } from '../../lib/result';
-import { commaList } from '../comma-list';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { resolveAccountTarget, type NatsTarget } from '../nats/target';
-import { forCluster } from './labels';
+import { monitorOrigin, streamingClusterId } from '#domain/session/installation/streaming-setting.ts';
+import type { StreamingSignIn } from '#domain/streaming/system/system.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { commaList } from '#service/comma-list.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { resolveAccountTarget, type NatsTarget } from '#service/nats/target.ts';
+import { forCluster } from './labels.ts';
 
 /** What the command line says about one NATS Streaming system. */
 export interface StreamingSetup {

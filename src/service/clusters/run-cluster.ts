@@ -1,12 +1,12 @@
 import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
-import { describe } from '../../engine/session/fault';
-import type { StartFailure } from '../failure';
-import type { ServiceSetup } from '../read-setup';
-import { errorCode } from '../state/files';
-import type { ThreadSetup } from './cluster-thread';
-import { openCluster, type ClusterDeps } from './open-cluster';
-import type { ClusterSetup } from './read-clusters';
-import { serveCalls } from './serve-calls';
+import { describe } from '#engine/session/fault.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { ServiceSetup } from '#service/read-setup.ts';
+import { errorCode } from '#service/state/files.ts';
+import type { ThreadSetup } from './cluster-thread.ts';
+import { openCluster, type ClusterDeps } from './open-cluster.ts';
+import type { ClusterSetup } from './read-clusters.ts';
+import { serveCalls } from './serve-calls.ts';
 
 export interface ClusterRun {
   readonly port: MessagePort | Worker;

@@ -1,17 +1,17 @@
 import type { MessagePort } from 'node:worker_threads';
-import { siteOf } from '../../commands/handovers/site';
-import type { DurationMs } from '../../domain/base/time';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { ClusterApi } from '../api/cluster-api';
-import { auditRoute } from '../audit-route';
-import { fileCalls } from '../files/file-calls';
-import { answerSiteCall } from '../handovers/other-sites';
-import type { PageLine } from '../http/page-line';
-import { metricsOf } from '../metrics/metrics';
-import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './calls';
-import { listedState } from './cluster-list';
-import { greetPage, type ClusterPage } from './cluster-page';
-import type { OpenCluster } from './open-cluster';
+import { siteOf } from '#commands/handovers/site.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { ClusterApi } from '#service/api/cluster-api.ts';
+import { auditRoute } from '#service/audit-route.ts';
+import { fileCalls } from '#service/files/file-calls.ts';
+import { answerSiteCall } from '#service/handovers/other-sites.ts';
+import type { PageLine } from '#service/http/page-line.ts';
+import { metricsOf } from '#service/metrics/metrics.ts';
+import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './calls.ts';
+import { listedState } from './cluster-list.ts';
+import { greetPage, type ClusterPage } from './cluster-page.ts';
+import type { OpenCluster } from './open-cluster.ts';
 
 /** How often a cluster tells the service its state (ms). */
 const reportEvery: DurationMs = 500;

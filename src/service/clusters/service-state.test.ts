@@ -1,14 +1,14 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { natsHome, valueOf } from '../../testing/nats-home';
-import { temporaryFolder } from '../../testing/state-folder';
-import { knownServers } from '../known-servers';
-import { safeName } from '../state/safe-name';
-import { Walls } from '../walls/walls';
-import { homeOf } from './cluster-folders';
-import { readClusters } from './read-clusters';
-import { openServiceState, type StateLocation } from './service-state';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { knownServers } from '#service/known-servers.ts';
+import { safeName } from '#service/state/safe-name.ts';
+import { Walls } from '#service/walls/walls.ts';
+import { homeOf } from './cluster-folders.ts';
+import { readClusters } from './read-clusters.ts';
+import { openServiceState, type StateLocation } from './service-state.ts';
 
 const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
 

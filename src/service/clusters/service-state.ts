@@ -1,11 +1,11 @@
 import { join, resolve } from 'node:path';
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { unusable } from '../state/failures';
-import { lockStateFolder, type LockedFolder } from '../state/state-folder';
-import { terminalOf, type Terminal } from '../terminal';
-import { chooseHome, ownerOf, withKeptId } from './cluster-folders';
-import type { ClusterSetup, ClusterSetups } from './read-clusters';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { unusable } from '#service/state/failures.ts';
+import { lockStateFolder, type LockedFolder } from '#service/state/state-folder.ts';
+import { terminalOf, type Terminal } from '#service/terminal.ts';
+import { chooseHome, ownerOf, withKeptId } from './cluster-folders.ts';
+import type { ClusterSetup, ClusterSetups } from './read-clusters.ts';
 
 /** Where the state is kept: in one `given` folder, or else in the folder that each cluster would have alone. */
 export type StateLocation = { readonly given: string } | { readonly folderOf: (label: string) => string };

@@ -1,6 +1,6 @@
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import { newAddress } from './addresses';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { newAddress } from './addresses.ts';
 
 /** A page that has not sent a range by then is frozen (ms). */
 const rangeDeadline: DurationMs = 60_000;

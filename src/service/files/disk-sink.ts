@@ -1,7 +1,7 @@
 import { open, rm, type FileHandle } from 'node:fs/promises';
-import type { DownloadLink, FileSink, SinkFault } from '../../domain/base/files';
-import { err, ok, type Result } from '../../lib/result';
-import { causeOf, errorCode, fileMode } from '../state/files';
+import type { DownloadLink, FileSink, SinkFault } from '#domain/base/files.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { causeOf, errorCode, fileMode } from '#service/state/files.ts';
 
 export interface DiskSinkOptions {
   readonly path: string;

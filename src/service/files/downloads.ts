@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Clock } from '../../domain/base/clock';
-import type { DownloadLink, FileSink } from '../../domain/base/files';
-import type { DurationMs } from '../../domain/base/time';
-import { causeOf, createFolder } from '../state/files';
-import { newAddress } from './addresses';
-import { DiskSink, removeDownload } from './disk-sink';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DownloadLink, FileSink } from '#domain/base/files.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { causeOf, createFolder } from '#service/state/files.ts';
+import { newAddress } from './addresses.ts';
+import { DiskSink, removeDownload } from './disk-sink.ts';
 
 /** How long a finished download can be saved (ms). */
 const keptFor: DurationMs = 60 * 60_000;

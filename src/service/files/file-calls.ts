@@ -1,5 +1,5 @@
-import type { AwaitedRanges } from './awaited-ranges';
-import type { Downloads, KeptDownload } from './downloads';
+import type { AwaitedRanges } from './awaited-ranges.ts';
+import type { Downloads, KeptDownload } from './downloads.ts';
 
 /** The files that travel between the service and its pages. */
 export interface ServiceFiles {

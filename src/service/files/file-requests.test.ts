@@ -5,15 +5,15 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { MessageChannel } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { err } from '../../lib/result';
-import { FakeLinkClock } from '../../testing/fakes/fake-link';
-import { temporaryFolder } from '../../testing/state-folder';
-import { linkOver } from '../clusters/calls';
-import { AwaitedRanges } from './awaited-ranges';
-import { Downloads, reservedBytes } from './downloads';
-import { fileCalls, type FileCalls } from './file-calls';
-import { serveFileRequest } from './file-requests';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { err } from '#lib/result.ts';
+import { FakeLinkClock } from '#testing/fakes/fake-link.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { linkOver } from '#service/clusters/calls.ts';
+import { AwaitedRanges } from './awaited-ranges.ts';
+import { Downloads, reservedBytes } from './downloads.ts';
+import { fileCalls, type FileCalls } from './file-calls.ts';
+import { serveFileRequest } from './file-requests.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 

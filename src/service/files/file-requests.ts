@@ -2,10 +2,10 @@ import { open } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import type { Remote } from '../clusters/calls';
-import { end } from '../http/respond.ts';
-import { errorCode, unlessMissing } from '../state/files';
-import type { FileCalls } from './file-calls';
+import type { Remote } from '#service/clusters/calls.ts';
+import { end } from '#service/http/respond.ts';
+import { errorCode, unlessMissing } from '#service/state/files.ts';
+import type { FileCalls } from './file-calls.ts';
 
 const expired = 'This download is no longer available. Start it again in Conclave.';
 

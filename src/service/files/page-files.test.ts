@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import type { FileSource } from '../../domain/base/files';
-import type { FileMessage } from '../../engine/protocol';
-import { FakeLinkClock, settle } from '../../testing/fakes/fake-link';
-import { AwaitedRanges } from './awaited-ranges';
-import { PageFiles } from './page-files';
+import type { FileSource } from '#domain/base/files.ts';
+import type { FileMessage } from '#engine/protocol.ts';
+import { FakeLinkClock, settle } from '#testing/fakes/fake-link.ts';
+import { AwaitedRanges } from './awaited-ranges.ts';
+import { PageFiles } from './page-files.ts';
 
 const mebibyte = 1024 * 1024;
 const content = randomBytes(12 * mebibyte + 5);

@@ -1,9 +1,9 @@
-import type { Clock } from '../../domain/base/clock';
-import type { FileSource } from '../../domain/base/files';
-import type { FileReferences } from '../../engine/codec';
-import type { FileMessage, FileRange } from '../../engine/protocol';
-import type { AwaitedRanges } from './awaited-ranges';
-import { RangeReader } from './range-reader';
+import type { Clock } from '#domain/base/clock.ts';
+import type { FileSource } from '#domain/base/files.ts';
+import type { FileReferences } from '#engine/codec.ts';
+import type { FileMessage, FileRange } from '#engine/protocol.ts';
+import type { AwaitedRanges } from './awaited-ranges.ts';
+import { RangeReader } from './range-reader.ts';
 
 /** The files that one page has mentioned. They stay in the page, and are read from there on demand. */
 export class PageFiles implements FileReferences {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** Limits of the bytes in one request. */
 const minRangeBytes = 64 * 1024;

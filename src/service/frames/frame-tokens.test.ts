@@ -1,10 +1,10 @@
 import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
-import { accountId } from '../../domain/base/ids';
-import type { Person } from '../../domain/session/access/roles';
-import { err, ok } from '../../lib/result';
-import { digest } from '../access/secrets';
-import { FrameTokens } from './frame-tokens';
+import { accountId } from '#domain/base/ids.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { err, ok } from '#lib/result.ts';
+import { digest } from '#service/access/secrets.ts';
+import { FrameTokens } from './frame-tokens.ts';
 
 const alice: Person = { name: 'alice', role: 'operator', account: accountId('ORDERS') };
 const namesake: Person = { ...alice, account: accountId('BILLING') };

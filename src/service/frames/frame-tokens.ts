@@ -1,10 +1,10 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import type { DurationMs } from '../../domain/base/time';
-import { frameTokenPrefix, type FrameRefusal } from '../../domain/session/access/frame-tokens';
-import type { Person } from '../../domain/session/access/roles';
-import { err, ok, type Result } from '../../lib/result';
-import { holderKey } from '../access/holder';
-import { digest } from '../access/secrets';
+import type { DurationMs } from '#domain/base/time.ts';
+import { frameTokenPrefix, type FrameRefusal } from '#domain/session/access/frame-tokens.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { holderKey } from '#service/access/holder.ts';
+import { digest } from '#service/access/secrets.ts';
 
 /** Of tokens that are valid at one time. No one account or person can use up the first. */
 export const tokenLimits = { inAll: 20_000, ofAccount: 1000, ofPerson: 500 } as const;

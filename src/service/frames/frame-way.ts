@@ -5,14 +5,14 @@ import {
   frameProtocol,
   frameTokenPrefix,
   type FrameRefusal,
-} from '../../domain/session/access/frame-tokens';
-import { signInHeaders } from '../../domain/session/access/sign-in';
-import { err, ok } from '../../lib/result';
-import type { HttpRefusal, WayIn } from '../access/admission';
-import { rightsKey } from '../access/holder';
-import { bearerOf, digest, protocolsOf } from '../access/secrets';
-import { filesPath } from '../files/addresses';
-import type { FrameTokens } from './frame-tokens';
+} from '#domain/session/access/frame-tokens.ts';
+import { signInHeaders } from '#domain/session/access/sign-in.ts';
+import { err, ok } from '#lib/result.ts';
+import type { HttpRefusal, WayIn } from '#service/access/admission.ts';
+import { rightsKey } from '#service/access/holder.ts';
+import { bearerOf, digest, protocolsOf } from '#service/access/secrets.ts';
+import { filesPath } from '#service/files/addresses.ts';
+import type { FrameTokens } from './frame-tokens.ts';
 
 const reasons: Readonly<Record<FrameRefusal, string>> = {
   expired: 'This frame token has expired.',

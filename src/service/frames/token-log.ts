@@ -1,7 +1,7 @@
-import type { Person } from '../../domain/session/access/roles';
-import { jsonInOneLine } from '../log/log-line';
-import type { Terminal } from '../terminal';
-import type { TokenFacts } from './frame-tokens';
+import type { Person } from '#domain/session/access/roles.ts';
+import { jsonInOneLine } from '#service/log/log-line.ts';
+import type { Terminal } from '#service/terminal.ts';
+import type { TokenFacts } from './frame-tokens.ts';
 
 /** Short, because each open frame causes one every few minutes. `*`: not limited. */
 export function logToken(

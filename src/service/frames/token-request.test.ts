@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../lib/result';
-import { readTokenRequest } from './token-request';
+import { ok } from '#lib/result.ts';
+import { readTokenRequest } from './token-request.ts';
 
 const valid = { name: 'alice', role: 'viewer', account: 'ORDERS', scopes: ['read'] };
 const read = (change: object) => readTokenRequest(JSON.stringify({ ...valid, ...change }));

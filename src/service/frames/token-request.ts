@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { accountId } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import { roles, type Person } from '../../domain/session/access/roles';
-import { scopes } from '../../domain/session/access/scopes';
-import { isRecord } from '../../lib/is-record';
-import { err, ok, type Result } from '../../lib/result';
-import { isName, nameRule } from '../access/grant';
-import { accountRule, isAccountName } from '../access/holder';
-import { parseJson } from '../state/json-file';
+import { accountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { roles, type Person } from '#domain/session/access/roles.ts';
+import { scopes } from '#domain/session/access/scopes.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isName, nameRule } from '#service/access/grant.ts';
+import { accountRule, isAccountName } from '#service/access/holder.ts';
+import { parseJson } from '#service/state/json-file.ts';
 
 /** Of a token (s). */
 const lifetime = { usual: 600, longest: 3600 } as const;

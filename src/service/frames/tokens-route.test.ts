@@ -1,18 +1,18 @@
 import { ServerResponse } from 'node:http';
 import { BlockList } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { systemClock } from '../../engine/system-clock';
-import { ok } from '../../lib/result';
-import { requestFrom } from '../../testing/http-request';
-import type { Admission } from '../access/admission';
-import { proxyWay } from '../access/proxy-way';
-import { rolesFile } from '../access/roles-file';
-import type { Place } from '../http/place';
-import { serviceLog } from '../log/service-log';
-import type { ServedCluster } from '../served-cluster';
-import { processTerminal } from '../terminal';
-import { FrameTokens, type IssuedToken } from './frame-tokens';
-import { serveFrameTokens } from './tokens-route';
+import { systemClock } from '#engine/system-clock.ts';
+import { ok } from '#lib/result.ts';
+import { requestFrom } from '#testing/http-request.ts';
+import type { Admission } from '#service/access/admission.ts';
+import { proxyWay } from '#service/access/proxy-way.ts';
+import { rolesFile } from '#service/access/roles-file.ts';
+import type { Place } from '#service/http/place.ts';
+import { serviceLog } from '#service/log/service-log.ts';
+import type { ServedCluster } from '#service/served-cluster.ts';
+import { processTerminal } from '#service/terminal.ts';
+import { FrameTokens, type IssuedToken } from './frame-tokens.ts';
+import { serveFrameTokens } from './tokens-route.ts';
 
 const backEnd: Admission = {
   person: { name: 'backend', role: 'administrator' },

@@ -1,14 +1,14 @@
 import { text } from 'node:stream/consumers';
-import type { Person } from '../../domain/session/access/roles';
-import { err, ok, type Result } from '../../lib/result';
-import type { Admission, HttpRefusal } from '../access/admission';
-import { noTenants } from '../access/refusals';
-import type { HttpCall } from '../http/place';
-import { refuse, sendJson } from '../http/reply';
-import { terminalOf, type Terminal } from '../terminal';
-import { tokenLimits, type FrameTokens, type IssuedToken } from './frame-tokens';
-import { logToken } from './token-log';
-import { readTokenRequest } from './token-request';
+import type { Person } from '#domain/session/access/roles.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { Admission, HttpRefusal } from '#service/access/admission.ts';
+import { noTenants } from '#service/access/refusals.ts';
+import type { HttpCall } from '#service/http/place.ts';
+import { refuse, sendJson } from '#service/http/reply.ts';
+import { terminalOf, type Terminal } from '#service/terminal.ts';
+import { tokenLimits, type FrameTokens, type IssuedToken } from './frame-tokens.ts';
+import { logToken } from './token-log.ts';
+import { readTokenRequest } from './token-request.ts';
 
 export const frameTokensPath = '/frame-tokens';
 

@@ -1,6 +1,6 @@
-import type { Rate } from '../../contract/limits';
-import type { Clock } from '../../domain/base/clock';
-import type { LocalMs } from '../../domain/base/time';
+import type { Rate } from '#contract/limits.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { LocalMs } from '#domain/base/time.ts';
 
 /** A token bucket. */
 export class Allowance {

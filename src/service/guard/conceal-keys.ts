@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { FromEngine } from '../../engine/protocol';
-import { isRecord } from '../../lib/is-record';
+import type { FromEngine } from '#engine/protocol.ts';
+import { isRecord } from '#lib/is-record.ts';
 
 const filterSubjects = v.pipe(
   v.array(v.string()),

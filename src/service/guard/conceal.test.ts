@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { roles, type Rights } from '../../domain/session/access/roles';
-import { concealFrom } from './conceal';
+import { roles, type Rights } from '#domain/session/access/roles.ts';
+import { concealFrom } from './conceal.ts';
 
 const detail = 'TypeError: at /srv/conclave/main.js';
 

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 import { createHmac, randomBytes } from 'node:crypto';
-import { may } from '../../contract/contract';
-import { groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { PlanBasis } from '../../domain/actions/commands/command';
-import { isRemoval } from '../../domain/cluster/diagnosis/work/advisories';
-import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import type { Person } from '../../domain/session/access/roles';
-import type { EngineStatus, FromEngine, PatchMessage } from '../../engine/protocol';
-import { withoutKeysInFilters } from './conceal-keys';
+import { may } from '#contract/contract.ts';
+import { groupOf, type ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { PlanBasis } from '#domain/actions/commands/command.ts';
+import { isRemoval } from '#domain/cluster/diagnosis/work/advisories.ts';
+import type { Finding, FindingValue } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { EngineStatus, FromEngine, PatchMessage } from '#engine/protocol.ts';
+import { withoutKeysInFilters } from './conceal-keys.ts';
 
 /** The values of findings that name clients. */
 const aboutClients: readonly string[] = ['client', 'user', 'users', 'address', 'addresses'];

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { contentLimits } from '../../contract/limits';
-import { accountId } from '../../domain/base/ids';
-import { ContentLedger, newContentTotal } from './content-ledger';
+import { contentLimits } from '#contract/limits.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { ContentLedger, newContentTotal } from './content-ledger.ts';
 
 it('limits an account, then the tenants of all clusters, and keeps the rest for those who run them', () => {
   const [total, warn] = [newContentTotal(), vi.fn()];

@@ -1,7 +1,7 @@
-import { contentLimits } from '../../contract/limits';
-import type { BudgetHolder, ContentBudget, ContentLease, OverBudget } from '../../domain/account/content-budget';
-import type { Terminal } from '../terminal';
-import { Turns } from './turns';
+import { contentLimits } from '#contract/limits.ts';
+import type { BudgetHolder, ContentBudget, ContentLease, OverBudget } from '#domain/account/content-budget.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { Turns } from './turns.ts';
 
 /** The bytes that all clusters hold together, in memory that their threads share. */
 export type ContentTotal = Int32Array<SharedArrayBuffer>;

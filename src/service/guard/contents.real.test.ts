@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import type { AccountQueryRequest } from '../../contract/contract';
-import type { KeyEntry } from '../../domain/buckets/buckets';
-import type { FetchResult } from '../../domain/account/consume';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { serveCluster, startByFlags } from '../../testing/monitored-cluster';
-import { valueOf } from '../../testing/nats-home';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import type { AccountQueryRequest } from '#contract/contract.ts';
+import type { KeyEntry } from '#domain/buckets/buckets.ts';
+import type { FetchResult } from '#domain/account/consume.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { serveCluster, startByFlags } from '#testing/monitored-cluster.ts';
+import { valueOf } from '#testing/nats-home.ts';
 
 const stream = '\n$G\nKV_b';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { confirmedPlan } from '../../contract/arguments/command-reader';
-import { readAs } from '../../contract/arguments/reading';
-import { accountId } from '../../domain/base/ids';
-import type { Rights } from '../../domain/session/access/roles';
-import { err, ok } from '../../lib/result';
+import { confirmedPlan } from '#contract/arguments/command-reader.ts';
+import { readAs } from '#contract/arguments/reading.ts';
+import { accountId } from '#domain/base/ids.ts';
+import type { Rights } from '#domain/session/access/roles.ts';
+import { err, ok } from '#lib/result.ts';
 
 const plan = { command: { kind: 'streamDelete', stream: '\nAPP\nS' }, basis: { leader: null, members: [] } };
 const emergency = { ...plan, emergency: true };

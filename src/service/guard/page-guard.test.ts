@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { may } from '../../contract/contract';
-import { mayStart } from '../../contract/job-rights';
-import { limitsOf } from '../../contract/limits';
-import type { StreamKey } from '../../domain/base/ids';
-import { allOpenConnections } from '../../domain/cluster/model/client-list';
-import type { Person } from '../../domain/session/access/roles';
-import type { Scope } from '../../domain/session/access/scopes';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { PageGuard } from './page-guard';
-import { TenantGuard } from './tenant-guard';
+import { may } from '#contract/contract.ts';
+import { mayStart } from '#contract/job-rights.ts';
+import { limitsOf } from '#contract/limits.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { allOpenConnections } from '#domain/cluster/model/client-list.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { Scope } from '#domain/session/access/scopes.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { PageGuard } from './page-guard.ts';
+import { TenantGuard } from './tenant-guard.ts';
 
 const stream = '\nAPP\nS';
 const { runningRequests, requestRate, watchRate, watches } = limitsOf({ role: 'viewer' });

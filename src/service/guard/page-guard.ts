@@ -1,16 +1,16 @@
 import * as v from 'valibot';
-import { isOwnStream } from '../../contract/arguments/fields';
-import { readAs } from '../../contract/arguments/reading';
-import { askedIn, may, roleNeededFor, ruleOf, type Operation } from '../../contract/contract';
-import { limitsOf, repeatEvery, type PageLimits } from '../../contract/limits';
-import type { Clock } from '../../domain/base/clock';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Person } from '../../domain/session/access/roles';
-import type { FromEngine, RequestMessage, ToEngine, TopicFilter } from '../../engine/protocol';
-import { err, ok, type Result } from '../../lib/result';
-import { Allowance } from './allowance';
-import type { PageMessage } from './page-message';
-import type { TenantGuard } from './tenant-guard';
+import { isOwnStream } from '#contract/arguments/fields.ts';
+import { readAs } from '#contract/arguments/reading.ts';
+import { askedIn, may, roleNeededFor, ruleOf, type Operation } from '#contract/contract.ts';
+import { limitsOf, repeatEvery, type PageLimits } from '#contract/limits.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { FromEngine, RequestMessage, ToEngine, TopicFilter } from '#engine/protocol.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { Allowance } from './allowance.ts';
+import type { PageMessage } from './page-message.ts';
+import type { TenantGuard } from './tenant-guard.ts';
 
 type Asking = Exclude<PageMessage, { readonly type: 'unreadable' }>;
 

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import { anyStream, byKind, localTime, named, server, shape, text, whole as id } from '../../contract/arguments/fields';
-import { isDeclared, type TopicName } from '../../contract/contract';
-import { accountId, domainName, type ConsumerKey } from '../../domain/base/ids';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import type { HistoryQuery } from '../../domain/cluster/model/history-query';
-import { trendKinds, trendRanges, type TrendQuery } from '../../domain/cluster/trends/trend';
-import type { Codec } from '../../engine/codec';
-import type { TopicFilter } from '../../engine/protocol';
-import type { Period } from '../../lib/period';
-import { hasAtMostValues } from './value-count';
+import { anyStream, byKind, localTime, named, server, shape, text, whole as id } from '#contract/arguments/fields.ts';
+import { isDeclared, type TopicName } from '#contract/contract.ts';
+import { accountId, domainName, type ConsumerKey } from '#domain/base/ids.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { trendKinds, trendRanges, type TrendQuery } from '#domain/cluster/trends/trend.ts';
+import type { Codec } from '#engine/codec.ts';
+import type { TopicFilter } from '#engine/protocol.ts';
+import type { Period } from '#lib/period.ts';
+import { hasAtMostValues } from './value-count.ts';
 
 const period = shape<Period>({ from: localTime, to: localTime });
 

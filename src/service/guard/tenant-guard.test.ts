@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '../../contract/contract';
-import { tenantLimits } from '../../contract/limits';
-import { accountId, type StreamKey } from '../../domain/base/ids';
-import { allOpenConnections, conclaveClientName } from '../../domain/cluster/model/client-list';
-import type { Rights } from '../../domain/session/access/roles';
-import type { Scope } from '../../domain/session/access/scopes';
-import { ok } from '../../lib/result';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { PageGuard } from './page-guard';
-import { TenantGuard } from './tenant-guard';
+import type { Operation } from '#contract/contract.ts';
+import { tenantLimits } from '#contract/limits.ts';
+import { accountId, type StreamKey } from '#domain/base/ids.ts';
+import { allOpenConnections, conclaveClientName } from '#domain/cluster/model/client-list.ts';
+import type { Rights } from '#domain/session/access/roles.ts';
+import type { Scope } from '#domain/session/access/scopes.ts';
+import { ok } from '#lib/result.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { PageGuard } from './page-guard.ts';
+import { TenantGuard } from './tenant-guard.ts';
 
 const [own, other] = [accountId('OWN'), accountId('OTHER')];
 const tenant: Rights = { role: 'operator', account: own };

@@ -1,13 +1,13 @@
-import { askedIn, ruleOf, type Operation } from '../../contract/contract';
-import { tenantLimits } from '../../contract/limits';
-import type { Clock } from '../../domain/base/clock';
-import type { AccountId } from '../../domain/base/ids';
-import type { OpError } from '../../domain/session/access/errors';
-import { notAvailable, type Dispatch } from '../../engine/serving/op-server';
-import { SharedPolls } from '../../engine/serving/shared-polls';
-import { plainJson } from '../../lib/plain-json';
-import { mapValue, type Result } from '../../lib/result';
-import { Allowance } from './allowance';
+import { askedIn, ruleOf, type Operation } from '#contract/contract.ts';
+import { tenantLimits } from '#contract/limits.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { notAvailable, type Dispatch } from '#engine/serving/op-server.ts';
+import { SharedPolls } from '#engine/serving/shared-polls.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import { mapValue, type Result } from '#lib/result.ts';
+import { Allowance } from './allowance.ts';
 
 /** Keeps the tenants of one cluster apart: in what they may take of the service, and in what its polls tell them. */
 export class TenantGuard {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Codec } from '../../engine/codec';
-import { hasAtMostValues } from './value-count';
+import { Codec } from '#engine/codec.ts';
+import { hasAtMostValues } from './value-count.ts';
 
 const codec = new Codec();
 const nulls = (length: number) => Array.from({ length }, () => null);

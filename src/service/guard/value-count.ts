@@ -1,4 +1,4 @@
-import { extension } from '../../engine/codec';
+import { extension } from '#engine/codec.ts';
 
 /** The extensions whose content is MessagePack again. */
 const nesting: readonly number[] = [extension.entries, extension.map, extension.set, extension.nested, extension.file];

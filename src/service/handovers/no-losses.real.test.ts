@@ -1,19 +1,19 @@
 /** Ordinary complications of a conversion, a failover and a return, judged by what an application gets afterwards. */
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { jetstream } from '@nats-io/jetstream';
 import { headers } from '@nats-io/transport-node';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { ConversionChoices, HandoverChoices } from '../../domain/handovers/handover';
-import { askApp, createStream } from '../../testing/account-api';
-import { valueOf } from '../../testing/nats-home';
-import { connectNatsJs } from '../../testing/resend/applications';
-import { startSharedService } from '../../testing/shared-service';
-import { temporaryFolder } from '../../testing/state-folder';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ConversionChoices, HandoverChoices } from '#domain/handovers/handover.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { connectNatsJs } from '#testing/resend/applications.ts';
+import { startSharedService } from '#testing/shared-service.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const numbers = (from: number, to: number) => Array.from({ length: to + 1 - from }, (_, at) => String(from + at));

@@ -1,10 +1,10 @@
-import type { StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { noteOf, type OriginNote } from '../../domain/handovers/origin-note';
-import type { ClusterDocuments } from '../../engine/storage/document-store';
-import { originsDocument } from './saved';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { noteOf, type OriginNote } from '#domain/handovers/origin-note.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import { originsDocument } from './saved.ts';
 
 /** Consumers are polled no more often than this (ms). */
 const noteEvery: DurationMs = 5000;

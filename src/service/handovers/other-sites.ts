@@ -1,6 +1,6 @@
 /** How a handover in one cluster's thread reaches another of the service's clusters. */
-import type { HandoverSite } from '../../commands/handovers/site';
-import { err } from '../../lib/result';
+import type { HandoverSite } from '#commands/handovers/site.ts';
+import { err } from '#lib/result.ts';
 
 type Method = keyof HandoverSite;
 

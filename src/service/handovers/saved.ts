@@ -1,12 +1,12 @@
 /** The two documents of the state folder that handovers use. */
 import * as v from 'valibot';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { handoverKinds, handoverStates, simpleTroubles, stepNames } from '../../domain/handovers/handover';
-import type { OriginNote } from '../../domain/handovers/origin-note';
-import type { HandoverRecord } from '../../domain/handovers/record';
-import type { DocumentKind } from '../../engine/storage/document-store';
-import { isRecord } from '../../lib/is-record';
-import { saved } from '../state/history-format';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { handoverKinds, handoverStates, simpleTroubles, stepNames } from '#domain/handovers/handover.ts';
+import type { OriginNote } from '#domain/handovers/origin-note.ts';
+import type { HandoverRecord } from '#domain/handovers/record.ts';
+import type { DocumentKind } from '#engine/storage/document-store.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { saved } from '#service/state/history-format.ts';
 
 const { time, stream } = saved;
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import { AccountSockets } from './account-sockets';
+import { AccountSockets } from './account-sockets.ts';
 
 const MiB = 2 ** 20;
 

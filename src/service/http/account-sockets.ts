@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { WebSocket } from 'ws';
-import { tenantLimits } from '../../contract/limits';
-import type { DurationMs } from '../../domain/base/time';
+import { tenantLimits } from '#contract/limits.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 
 const checkEvery: DurationMs = 100;
 

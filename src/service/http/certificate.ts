@@ -1,10 +1,10 @@
 import { createSecureContext } from 'node:tls';
-import { err, ok, type Result } from '../../lib/result';
-import { watch, type Watched } from '../access/watched';
-import type { StartFailure } from '../failure';
-import { readChain, readKey } from '../nats/tls-files';
-import { errorCode } from '../state/files';
-import type { Terminal } from '../terminal';
+import { err, ok, type Result } from '#lib/result.ts';
+import { watch, type Watched } from '#service/access/watched.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { readChain, readKey } from '#service/nats/tls-files.ts';
+import { errorCode } from '#service/state/files.ts';
+import type { Terminal } from '#service/terminal.ts';
 
 /** The service's own certificate with its chain, and its key, as PEM. */
 export interface Certificate {

@@ -1,10 +1,10 @@
 import { ServerResponse } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { requestFrom } from '../../testing/http-request';
-import { temporaryFolder } from '../../testing/state-folder';
-import type { ServedCluster } from '../served-cluster';
-import { Walls } from '../walls/walls';
-import { serveOutsideClusters } from './cluster-paths';
+import { requestFrom } from '#testing/http-request.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import type { ServedCluster } from '#service/served-cluster.ts';
+import { Walls } from '#service/walls/walls.ts';
+import { serveOutsideClusters } from './cluster-paths.ts';
 
 it.each([
   ['prod', [], null],

@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { ServedClusters } from '../served-cluster';
-import { splitPath } from './place';
+import type { ServedClusters } from '#service/served-cluster.ts';
+import { splitPath } from './place.ts';
 import { targetOf } from './respond.ts';
-import type { RouteDeps } from './routes';
+import type { RouteDeps } from './routes.ts';
 import { sendFile } from './static-files.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { listen } from './listen';
+import { listen } from './listen.ts';
 
 it('listens on the given address only', async () => {
   const listening = await listen({ address: '127.0.0.1', certificate: null, identity: null }, 0);

@@ -1,10 +1,10 @@
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import { err, ok, type Result } from '../../lib/result';
-import type { AccessSetup } from '../access/access-setup';
-import type { Watched } from '../access/watched';
-import type { StartFailure } from '../failure';
-import type { Certificate } from './certificate';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { AccessSetup } from '#service/access/access-setup.ts';
+import type { Watched } from '#service/access/watched.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { Certificate } from './certificate.ts';
 
 export interface Listening {
   readonly server: Server;

@@ -4,15 +4,15 @@ import { createServer } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import { systemClock } from '../../engine/system-clock';
-import { ok } from '../../lib/result';
-import { valueOf } from '../../testing/nats-home';
-import { temporaryFolder } from '../../testing/state-folder';
-import { providerFetch } from '../oidc/provider-fetch';
-import { post } from '../webhook/post';
-import { readWebhookSetup } from '../webhook/setup';
-import { proxyFor } from './outbound';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { ok } from '#lib/result.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { providerFetch } from '#service/oidc/provider-fetch.ts';
+import { post } from '#service/webhook/post.ts';
+import { readWebhookSetup } from '#service/webhook/setup.ts';
+import { proxyFor } from './outbound.ts';
 
 it.each([
   ['https://chat.example', '', true],

@@ -2,9 +2,9 @@ import { request as httpRequest, type ClientRequest } from 'node:http';
 import { request as httpsRequest, type RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
 import { HttpsProxyAgent } from 'https-proxy-agent';
-import { err, ok, type Result } from '../../lib/result';
-import { isLoopback, readProxies } from '../access/addresses';
-import type { StartFailure } from '../failure';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isLoopback, readProxies } from '#service/access/addresses.ts';
+import type { StartFailure } from '#service/failure.ts';
 
 /** By `HTTPS_PROXY` and `NO_PROXY`, as curl reads them. `null`: the URL is reached directly. */
 export function proxyFor(url: URL, env: NodeJS.ProcessEnv): Result<URL | null, StartFailure> {

@@ -1,7 +1,7 @@
 import type { WebSocket } from 'ws';
-import { limitsOf } from '../../contract/limits';
-import type { Person } from '../../domain/session/access/roles';
-import type { AccountSockets } from './account-sockets';
+import { limitsOf } from '#contract/limits.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import type { AccountSockets } from './account-sockets.ts';
 
 /** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
 const maxBacklog = 64 * 1024;

@@ -2,14 +2,14 @@ import { once } from 'node:events';
 import { BlockList } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { ok } from '../../lib/result';
-import type { Admission } from '../access/admission';
-import { Gate } from '../access/gate';
-import { siteOf } from '../access/site';
-import { AccessLog } from '../log/access-log';
-import type { ServedCluster } from '../served-cluster';
-import { listen } from './listen';
-import { PageSockets } from './page-sockets';
+import { ok } from '#lib/result.ts';
+import type { Admission } from '#service/access/admission.ts';
+import { Gate } from '#service/access/gate.ts';
+import { siteOf } from '#service/access/site.ts';
+import { AccessLog } from '#service/log/access-log.ts';
+import type { ServedCluster } from '#service/served-cluster.ts';
+import { listen } from './listen.ts';
+import { PageSockets } from './page-sockets.ts';
 
 const cluster = { id: 'one', servePage: (socket: WebSocket) => socket.close.bind(socket) } as unknown as ServedCluster;
 

@@ -1,18 +1,18 @@
 import { STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { limitsOf, tenantLimits } from '../../contract/limits';
-import type { DurationMs } from '../../domain/base/time';
-import { frameProtocol } from '../../domain/session/access/frame-tokens';
-import { browserKeyProtocol } from '../../domain/session/access/sign-in';
-import type { Admission, HttpRefusal } from '../access/admission';
-import type { Gate } from '../access/gate';
-import { holderKey, rightsKey } from '../access/holder';
-import { noTenants } from '../access/refusals';
-import type { ServedClusters } from '../served-cluster';
+import { limitsOf, tenantLimits } from '#contract/limits.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { frameProtocol } from '#domain/session/access/frame-tokens.ts';
+import { browserKeyProtocol } from '#domain/session/access/sign-in.ts';
+import type { Admission, HttpRefusal } from '#service/access/admission.ts';
+import type { Gate } from '#service/access/gate.ts';
+import { holderKey, rightsKey } from '#service/access/holder.ts';
+import { noTenants } from '#service/access/refusals.ts';
+import type { ServedClusters } from '#service/served-cluster.ts';
 import { securityHeaders } from './headers.ts';
-import type { PageLine } from './page-line';
-import { placeOf } from './place';
+import type { PageLine } from './page-line.ts';
+import { placeOf } from './place.ts';
 
 /** A page that is gone without closing its socket would keep its watches, and their polls, alive (ms). */
 const pingEvery: DurationMs = 30_000;

@@ -1,5 +1,5 @@
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
 import { readBuild } from './static-files.ts';
 
 /** Tells a document to use the service instead of a worker. See `state/engine-home`. */

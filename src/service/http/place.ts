@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { goneHeader } from '../../domain/session/installation/served-clusters';
-import { err, ok, type Result } from '../../lib/result';
-import type { HttpRefusal } from '../access/admission';
-import type { ServedCluster, ServedClusters } from '../served-cluster';
+import { goneHeader } from '#domain/session/installation/served-clusters.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { HttpRefusal } from '#service/access/admission.ts';
+import type { ServedCluster, ServedClusters } from '#service/served-cluster.ts';
 import { targetOf } from './respond.ts';
 
 /** What a request is for. */

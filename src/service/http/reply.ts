@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http';
-import type { HttpRefusal } from '../access/admission';
+import type { HttpRefusal } from '#service/access/admission.ts';
 import { end } from './respond.ts';
 
 export function send(response: ServerResponse, type: string, body: string, status = 200): void {

@@ -1,16 +1,16 @@
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import { signInHeaders } from '../../domain/session/access/sign-in';
-import { err, ok, type Result } from '../../lib/result';
-import type { HttpRefusal, Proof } from '../access/admission';
-import type { Gate } from '../access/gate';
-import { rightsKey } from '../access/holder';
-import { digest } from '../access/secrets';
-import type { ServedClusters } from '../served-cluster';
-import { parseJson } from '../state/json-file';
-import type { PageSockets } from './page-sockets';
-import type { HttpCall } from './place';
-import { refuse } from './reply';
+import type { DurationMs } from '#domain/base/time.ts';
+import { signInHeaders } from '#domain/session/access/sign-in.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { HttpRefusal, Proof } from '#service/access/admission.ts';
+import type { Gate } from '#service/access/gate.ts';
+import { rightsKey } from '#service/access/holder.ts';
+import { digest } from '#service/access/secrets.ts';
+import type { ServedClusters } from '#service/served-cluster.ts';
+import { parseJson } from '#service/state/json-file.ts';
+import type { PageSockets } from './page-sockets.ts';
+import type { HttpCall } from './place.ts';
+import { refuse } from './reply.ts';
 import { end } from './respond.ts';
 
 const maxProofBytes = 1024;

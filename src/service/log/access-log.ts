@@ -1,15 +1,15 @@
 import type { IncomingMessage } from 'node:http';
 import type { BlockList } from 'node:net';
-import type { DurationMs } from '../../domain/base/time';
-import type { Result } from '../../lib/result';
-import { clientOf } from '../access/addresses';
-import type { Admission, HttpRefusal } from '../access/admission';
-import type { Grant } from '../access/grant';
-import { rightsKey } from '../access/holder';
-import { notSignedIn } from '../access/refusals';
-import type { Place } from '../http/place';
-import type { LogFacts, Terminal } from '../terminal';
-import { RecentKeys } from './recent-keys';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Result } from '#lib/result.ts';
+import { clientOf } from '#service/access/addresses.ts';
+import type { Admission, HttpRefusal } from '#service/access/admission.ts';
+import type { Grant } from '#service/access/grant.ts';
+import { rightsKey } from '#service/access/holder.ts';
+import { notSignedIn } from '#service/access/refusals.ts';
+import type { Place } from '#service/http/place.ts';
+import type { LogFacts, Terminal } from '#service/terminal.ts';
+import { RecentKeys } from './recent-keys.ts';
 
 const proofs: Readonly<Record<Grant['by'], string>> = {
   address: 'an address',

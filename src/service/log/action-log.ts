@@ -1,10 +1,10 @@
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { auditedSubject } from '../../domain/actions/audit/operation';
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { AuditStore } from '../../engine/storage/audit-store';
-import type { Terminal } from '../terminal';
-import { RecentKeys } from './recent-keys';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { auditedSubject } from '#domain/actions/audit/operation.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { AuditStore } from '#engine/storage/audit-store.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { RecentKeys } from './recent-keys.ts';
 
 /** An entry is stored again whenever the audit stream has taken more of it. */
 const repeatsWithin: DurationMs = 24 * 3_600_000;

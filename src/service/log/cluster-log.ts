@@ -1,9 +1,9 @@
-import type { Cancel } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { ClusterSession } from '../cluster-session';
-import type { Terminal } from '../terminal';
-import { ConnectionLog } from './connection-log';
-import { IncidentLogger } from './incident-logger';
+import type { Cancel } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterSession } from '#service/cluster-session.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { ConnectionLog } from './connection-log.ts';
+import { IncidentLogger } from './incident-logger.ts';
 
 const lookEvery: DurationMs = 1000;
 

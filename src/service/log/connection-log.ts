@@ -1,8 +1,8 @@
-import type { LocalMs } from '../../domain/base/time';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { EngineStatus } from '../../engine/protocol';
-import type { StartFailure } from '../failure';
-import type { Terminal } from '../terminal';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { Terminal } from '#service/terminal.ts';
 
 const facts = { event: 'connection' } as const;
 

@@ -1,9 +1,9 @@
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { Incidents } from '../../domain/cluster/diagnosis/incident-board';
-import { englishTranslator } from '../../text/english';
-import { describeFinding } from '../../text/findings/finding-text';
-import type { Terminal } from '../terminal';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { isProblem, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import { englishTranslator } from '#text/english.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import type { Terminal } from '#service/terminal.ts';
 
 /** Logs each finding of an incident when it is first open or changes its severity, and the incident's end. */
 export class IncidentLogger {

@@ -1,4 +1,4 @@
-import type { LogFacts } from '../terminal';
+import type { LogFacts } from '#service/terminal.ts';
 
 export const logFormats = ['text', 'json'] as const;
 export type LogFormat = (typeof logFormats)[number];

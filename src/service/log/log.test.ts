@@ -1,17 +1,17 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { advanceIncidents, type Incidents } from '../../domain/cluster/diagnosis/incident-board';
-import type { EngineStatus } from '../../engine/protocol';
-import { memoryAuditStore } from '../../engine/storage/audit-store';
-import { systemClock } from '../../engine/system-clock';
-import { aCluster, at } from '../../testing/builders';
-import { Watch } from '../../testing/rule-table';
-import { terminalOf } from '../terminal';
-import { withActionLog } from './action-log';
-import { ConnectionLog } from './connection-log';
-import { IncidentLogger } from './incident-logger';
-import type { LogFormat } from './log-line';
-import { serviceLog } from './service-log';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
+import { memoryAuditStore } from '#engine/storage/audit-store.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { Watch } from '#testing/rule-table.ts';
+import { terminalOf } from '#service/terminal.ts';
+import { withActionLog } from './action-log.ts';
+import { ConnectionLog } from './connection-log.ts';
+import { IncidentLogger } from './incident-logger.ts';
+import type { LogFormat } from './log-line.ts';
+import { serviceLog } from './service-log.ts';
 
 const time = '2026-01-02T03:04:05.000Z';
 

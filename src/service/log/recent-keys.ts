@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 const maxKeys = 5000;
 

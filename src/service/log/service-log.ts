@@ -1,10 +1,10 @@
-import type { Rate } from '../../contract/limits';
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import { Allowance } from '../guard/allowance';
-import type { LogFacts, Terminal } from '../terminal';
-import { formatLine, type LogFormat, type LogLine } from './log-line';
-import { RecentKeys } from './recent-keys';
+import type { Rate } from '#contract/limits.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { Allowance } from '#service/guard/allowance.ts';
+import type { LogFacts, Terminal } from '#service/terminal.ts';
+import { formatLine, type LogFormat, type LogLine } from './log-line.ts';
+import { RecentKeys } from './recent-keys.ts';
 
 /** Scripts read these, so as text they have neither a time nor a level. */
 const plainEvents: readonly LogFacts['event'][] = ['start', 'frame-token'];

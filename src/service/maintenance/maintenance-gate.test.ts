@@ -1,20 +1,20 @@
 import * as v from 'valibot';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { RunState } from '../../domain/runs/run';
-import type { EngineDeps } from '../../engine/deps';
-import { RunsModule } from '../../engine/modules/runs/module';
-import { damagedDocument, memoryDocumentStore } from '../../engine/storage/document-store';
-import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
-import { at } from '../../testing/builders';
-import { heldSession } from '../../testing/engine/held-session';
-import { fakeClock, type FakeClock } from '../../testing/fakes/fake-clock';
-import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
-import { englishTranslator } from '../../text/english';
-import { beginRequest, type GateBody } from '../api/schemas';
-import { MaintenanceGate } from './maintenance-gate';
+import { createCommands } from '#commands/create-commands.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { RunState } from '#domain/runs/run.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { damagedDocument, memoryDocumentStore } from '#engine/storage/document-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { at } from '#testing/builders.ts';
+import { heldSession } from '#testing/engine/held-session.ts';
+import { fakeClock, type FakeClock } from '#testing/fakes/fake-clock.ts';
+import { addStream, generateCluster, nodeOf, restart } from '#testing/scripted-server/cluster.ts';
+import { englishTranslator } from '#text/english.ts';
+import { beginRequest, type GateBody } from '#service/api/schemas.ts';
+import { MaintenanceGate } from './maintenance-gate.ts';
 
 const person = { name: 'deploy', role: 'operator' } as const;
 

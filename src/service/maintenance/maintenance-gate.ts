@@ -1,25 +1,25 @@
-import { freshRound } from '../../commands/fresh-round';
-import type { OpName, Ops } from '../../contract/contract';
-import { areRoutesCurrent } from '../../domain/actions/maintenance/current-picture';
-import { unknownHolder, type StopGrant } from '../../domain/actions/maintenance/stop-grant';
-import { assetsOf } from '../../domain/actions/maintenance/stop-impact';
-import { inFlightFor } from '../../domain/actions/maintenance/write-marks';
-import { serverName } from '../../domain/base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
-import { isSameTask } from '../../domain/runs/run';
-import type { Person } from '../../domain/session/access/roles';
-import { sessionDispatch } from '../../engine/dispatch';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { MaintenanceModule } from '../../engine/modules/maintenance/module';
-import type { SessionHolder } from '../../engine/session/session-holder';
-import { err, type Result } from '../../lib/result';
-import { Serial } from '../../lib/serial';
-import { sleep } from '../../lib/waiting';
-import { describeBlocker } from '../../text/blocker-text';
-import { literal } from '../../text/literal';
-import type { Translate } from '../../text/translator';
-import { grantJson } from '../api/rows';
-import type { BeginRequest, EndRequest, GateBody } from '../api/schemas';
+import { freshRound } from '#commands/fresh-round.ts';
+import type { OpName, Ops } from '#contract/contract.ts';
+import { areRoutesCurrent } from '#domain/actions/maintenance/current-picture.ts';
+import { unknownHolder, type StopGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import { assetsOf } from '#domain/actions/maintenance/stop-impact.ts';
+import { inFlightFor } from '#domain/actions/maintenance/write-marks.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { isSameTask } from '#domain/runs/run.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { sessionDispatch } from '#engine/dispatch.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
+import type { SessionHolder } from '#engine/session/session-holder.ts';
+import { err, type Result } from '#lib/result.ts';
+import { Serial } from '#lib/serial.ts';
+import { sleep } from '#lib/waiting.ts';
+import { describeBlocker } from '#text/blocker-text.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#text/translator.ts';
+import { grantJson } from '#service/api/rows.ts';
+import type { BeginRequest, EndRequest, GateBody } from '#service/api/schemas.ts';
 import {
   describeStop,
   judgeAccess,
@@ -32,7 +32,7 @@ import {
   waiting,
   type GateAnswer,
   type GateScene,
-} from './judge';
+} from './judge.ts';
 
 /** A script that has not asked for this long has ended (ms). */
 const patience: DurationMs = 15_000;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Loss } from '../../domain/cluster/losses/loss';
-import { aCluster } from '../../testing/builders';
-import { Watch } from '../../testing/rule-table';
-import { assetMetrics } from './asset-metrics';
-import { renderMetrics } from './metrics';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import { aCluster } from '#testing/builders.ts';
+import { Watch } from '#testing/rule-table.ts';
+import { assetMetrics } from './asset-metrics.ts';
+import { renderMetrics } from './metrics.ts';
 
 const cluster = aCluster()
   .withServers('n1', 'n2', 'n3')

@@ -1,16 +1,16 @@
-import type { Count } from '../../domain/base/count';
-import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
-import type { ConsumerBalance } from '../../domain/cluster/balance/balance';
-import type { BalanceBook } from '../../domain/cluster/balance/book';
-import { keyOfHeld, type Loss } from '../../domain/cluster/losses/loss';
+import type { Count } from '#domain/base/count.ts';
+import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import type { ConsumerBalance } from '#domain/cluster/balance/balance.ts';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import { keyOfHeld, type Loss } from '#domain/cluster/losses/loss.ts';
 import type {
   ClusterModel,
   ConsumerModel,
   RaftGroup,
   ReplicaModel,
   StreamModel,
-} from '../../domain/cluster/model/cluster-model';
-import type { Metric, MetricLabels } from './metrics';
+} from '#domain/cluster/model/cluster-model.ts';
+import type { Metric, MetricLabels } from './metrics.ts';
 
 const helps = {
   stream_has_leader: 'Whether the stream has a leader.',

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { advanceIncidents } from '../../domain/cluster/diagnosis/incident-board';
-import { clusterRow } from '../../engine/session/cluster-row';
-import { aCluster, at } from '../../testing/builders';
-import { Watch } from '../../testing/rule-table';
-import { link, work } from '../../testing/work-states';
-import { streamJson } from '../api/rows';
-import { metricsOf, renderMetrics } from './metrics';
+import { advanceIncidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import { clusterRow } from '#engine/session/cluster-row.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { Watch } from '#testing/rule-table.ts';
+import { link, work } from '#testing/work-states.ts';
+import { streamJson } from '#service/api/rows.ts';
+import { metricsOf, renderMetrics } from './metrics.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
 

@@ -1,11 +1,11 @@
-import type { LocalMs } from '../../domain/base/time';
-import { isIntended, isProblem, leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { conditionOf, type Condition } from '../../domain/cluster/model/health';
-import { isInLameDuck, isResponding } from '../../domain/cluster/model/presence';
-import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
-import type { Situation } from '../webhook/announcer';
-import type { Webhook } from '../webhook/webhook';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isIntended, isProblem, leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf, type Condition } from '#domain/cluster/model/health.ts';
+import { isInLameDuck, isResponding } from '#domain/cluster/model/presence.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import type { Situation } from '#service/webhook/announcer.ts';
+import type { Webhook } from '#service/webhook/webhook.ts';
 
 export const metricsType = 'text/plain; version=0.0.4; charset=utf-8';
 

@@ -1,9 +1,9 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { Result } from '../../lib/result';
-import { onAbort } from '../../transport/listeners';
-import { afterReading } from '../../transport/silence';
-import type { Gathered, GatherOptions, Reply, UnpackError } from '../../transport/transport';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Result } from '#lib/result.ts';
+import { onAbort } from '#transport/listeners.ts';
+import { afterReading } from '#transport/silence.ts';
+import type { Gathered, GatherOptions, Reply, UnpackError } from '#transport/transport.ts';
 
 /** One port's part. `null`: no reply. */
 export type AskPort = (signal: AbortSignal) => Promise<Result<Reply, UnpackError> | null>;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { leadsToCluster } from '../../commands/account-cluster';
-import type { Transport } from '../../transport/transport';
-import type { Port } from './port';
+import { leadsToCluster } from '#commands/account-cluster.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { Port } from './port.ts';
 
 const routez = v.object({
   routes: v.nullish(v.array(v.object({ remote_id: v.string(), remote_name: v.optional(v.string()) })), []),

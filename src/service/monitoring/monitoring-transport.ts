@@ -1,10 +1,10 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { ConnectionState } from '../../domain/replies/observation';
-import { portQuery, portReply, type PortQuery } from '../../engine/monitoring/port-query';
-import { randomId } from '../../lib/random-id';
-import { err, ok, type Result } from '../../lib/result';
-import { Listeners } from '../../transport/listeners';
-import { subject as subjectOf, type Subject } from '../../transport/subject';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { portQuery, portReply, type PortQuery } from '#engine/monitoring/port-query.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { Listeners } from '#transport/listeners.ts';
+import { subject as subjectOf, type Subject } from '#transport/subject.ts';
 import type {
   ChangeOptions,
   ConnectedServer,
@@ -16,10 +16,10 @@ import type {
   Traffic,
   Transport,
   TransportError,
-} from '../../transport/transport';
-import { gatherReplies, type AskPort } from './gather-replies';
-import type { Port } from './port';
-import type { Ports, PortsOptions } from './ports';
+} from '#transport/transport.ts';
+import { gatherReplies, type AskPort } from './gather-replies.ts';
+import type { Port } from './port.ts';
+import type { Ports, PortsOptions } from './ports.ts';
 
 /**
  * Answers the system account's reads from the monitoring ports. The user's connection, if there is one, says who acts

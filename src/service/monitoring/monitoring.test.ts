@@ -4,16 +4,16 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import type { Clock } from '../../domain/base/clock';
-import { recordingTerminal } from '../../testing/monitored-cluster';
-import { hastyClock, valueOf } from '../../testing/nats-home';
-import { temporaryFolder } from '../../testing/state-folder';
-import { subject } from '../../transport/subject';
-import type { GatherOptions } from '../../transport/transport';
-import { readClusters } from '../clusters/read-clusters';
-import type { ServiceFlags } from '../command-line';
-import { Monitoring } from './monitoring';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { recordingTerminal } from '#testing/monitored-cluster.ts';
+import { hastyClock, valueOf } from '#testing/nats-home.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { subject } from '#transport/subject.ts';
+import type { GatherOptions } from '#transport/transport.ts';
+import { readClusters } from '#service/clusters/read-clusters.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import { Monitoring } from './monitoring.ts';
 
 /** Shortens the pauses between surveys and between look-ups, and no time limit. */
 const clock: Clock = {

@@ -1,20 +1,20 @@
 import { createSecureContext } from 'node:tls';
 import { lookup } from 'node:dns/promises';
-import type { Clock } from '../../domain/base/clock';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { EngineDeps } from '../../engine/deps';
-import { isSystemUser } from '../../engine/monitoring/system-user';
-import { err, ok, type Result } from '../../lib/result';
-import { onAbort } from '../../transport/listeners';
-import type { LinkProblem, Transport } from '../../transport/transport';
-import type { StartFailure } from '../failure';
-import type { NatsTarget } from '../nats/target';
-import type { TlsFiles } from '../nats/tls-files';
-import type { Terminal } from '../terminal';
-import { MonitoringTransport } from './monitoring-transport';
-import { explainUnread } from './port-fault';
-import { Ports, type PortsOptions, type Trouble } from './ports';
-import type { MonitorAddress } from './read-monitors';
+import type { Clock } from '#domain/base/clock.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { isSystemUser } from '#engine/monitoring/system-user.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { onAbort } from '#transport/listeners.ts';
+import type { LinkProblem, Transport } from '#transport/transport.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { NatsTarget } from '#service/nats/target.ts';
+import type { TlsFiles } from '#service/nats/tls-files.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { MonitoringTransport } from './monitoring-transport.ts';
+import { explainUnread } from './port-fault.ts';
+import { Ports, type PortsOptions, type Trouble } from './ports.ts';
+import type { MonitorAddress } from './read-monitors.ts';
 
 export interface MonitoringOptions {
   readonly target: NatsTarget;

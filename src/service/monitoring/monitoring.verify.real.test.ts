@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { serveCluster, startByFlags } from '../../testing/monitored-cluster';
-import { natsHome } from '../../testing/nats-home';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { serveCluster, startByFlags } from '#testing/monitored-cluster.ts';
+import { natsHome } from '#testing/nats-home.ts';
 
 type Served = Awaited<ReturnType<typeof serveCluster>>;
 

@@ -1,12 +1,12 @@
 import http from 'node:http';
 import https from 'node:https';
 import * as v from 'valibot';
-import { err, ok, type Result } from '../../lib/result';
-import { onAbort } from '../../transport/listeners';
-import { tlsOptions } from '../nats/channel';
-import type { TlsFiles } from '../nats/tls-files';
-import { portFaultOf, type PortFault } from './port-fault';
-import type { MonitorAddress } from './read-monitors';
+import { err, ok, type Result } from '#lib/result.ts';
+import { onAbort } from '#transport/listeners.ts';
+import { tlsOptions } from '#service/nats/channel.ts';
+import type { TlsFiles } from '#service/nats/tls-files.ts';
+import { portFaultOf, type PortFault } from './port-fault.ts';
+import type { MonitorAddress } from './read-monitors.ts';
 
 export interface PortResponse {
   readonly status: number;

@@ -1,6 +1,6 @@
-import type { StartFailure } from '../failure';
-import { faultOf } from '../nats/socket-fault';
-import { errorCode } from '../state/files';
+import type { StartFailure } from '#service/failure.ts';
+import { faultOf } from '#service/nats/socket-fault.ts';
+import { errorCode } from '#service/state/files.ts';
 
 const everyServer =
   'Give --monitor the address of each server, or a name that resolves to all of them, such as a headless Service.';

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import { afterReading } from '../../transport/silence';
-import { PortClient, readResponse, type PortClientOptions, type PortResponse } from './port-client';
-import type { PortFault } from './port-fault';
-import type { MonitorAddress } from './read-monitors';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { afterReading } from '#transport/silence.ts';
+import { PortClient, readResponse, type PortClientOptions, type PortResponse } from './port-client.ts';
+import type { PortFault } from './port-fault.ts';
+import type { MonitorAddress } from './read-monitors.ts';
 
 const serverOfVarz = v.pipe(
   v.object({

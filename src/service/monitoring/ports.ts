@@ -1,12 +1,12 @@
-import type { DurationMs } from '../../domain/base/time';
-import { sleep, withTimeout } from '../../lib/waiting';
-import { Listeners } from '../../transport/listeners';
-import type { Transport } from '../../transport/transport';
-import type { StartFailure } from '../failure';
-import { PortMembership } from './membership';
-import { Port, type PortOptions } from './port';
-import { explainFault, isOutage, type PortFault } from './port-fault';
-import type { MonitorAddress } from './read-monitors';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sleep, withTimeout } from '#lib/waiting.ts';
+import { Listeners } from '#transport/listeners.ts';
+import type { Transport } from '#transport/transport.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { PortMembership } from './membership.ts';
+import { Port, type PortOptions } from './port.ts';
+import { explainFault, isOutage, type PortFault } from './port-fault.ts';
+import type { MonitorAddress } from './read-monitors.ts';
 
 export interface PortsOptions extends Omit<PortOptions, 'onChange'> {
   readonly addresses: readonly MonitorAddress[];

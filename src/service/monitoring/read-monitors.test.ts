@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { recordingTerminal } from '../../testing/monitored-cluster';
-import { natsHome, valueOf } from '../../testing/nats-home';
-import { readClusters } from '../clusters/read-clusters';
-import { stateFolderOf } from '../open-address';
-import { defaultStateFolder } from '../state/state-folder';
-import { readMonitors } from './read-monitors';
+import { recordingTerminal } from '#testing/monitored-cluster.ts';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { readClusters } from '#service/clusters/read-clusters.ts';
+import { stateFolderOf } from '#service/open-address.ts';
+import { defaultStateFolder } from '#service/state/state-folder.ts';
+import { readMonitors } from './read-monitors.ts';
 
 it.each([
   ['n1', 'http://n1:8222'],

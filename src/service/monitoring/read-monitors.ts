@@ -1,10 +1,10 @@
-import { err, ok, type Result } from '../../lib/result';
-import { parseUrl } from '../../transport/address';
-import { forCluster } from '../clusters/labels';
-import { commaList } from '../comma-list';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { serverAddress } from '../nats/server-urls';
+import { err, ok, type Result } from '#lib/result.ts';
+import { parseUrl } from '#transport/address.ts';
+import { forCluster } from '#service/clusters/labels.ts';
+import { commaList } from '#service/comma-list.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { serverAddress } from '#service/nats/server-urls.ts';
 
 /** One address of `--monitor`. Its host may stand for several servers. */
 export interface MonitorAddress {

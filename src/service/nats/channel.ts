@@ -1,9 +1,9 @@
 import { lookup, type LookupAddress } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
-import type { ServerAddress } from './server-urls';
-import type { SocketFault } from './socket-fault';
-import type { TlsFiles } from './tls-files';
+import type { ServerAddress } from './server-urls.ts';
+import type { SocketFault } from './socket-fault.ts';
+import type { TlsFiles } from './tls-files.ts';
 
 /** The bytes of the NATS protocol to and from one server, over TCP or WebSocket. */
 export interface ByteChannel {

@@ -1,13 +1,13 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import * as v from 'valibot';
-import { jsonFault } from '../../domain/config/form/json-fault';
-import { parseCliContext } from '../../domain/session/access/read-credentials';
-import { findCommonMistake } from '../../domain/session/installation/config-text';
-import { err, ok, type Result } from '../../lib/result';
-import { decodeText, unicodeText } from '../../lib/unicode-text';
-import type { StartFailure } from '../failure';
-import { expandPath, homeFolder, readSmallFile } from './small-file';
+import { jsonFault } from '#domain/config/form/json-fault.ts';
+import { parseCliContext } from '#domain/session/access/read-credentials.ts';
+import { findCommonMistake } from '#domain/session/installation/config-text.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { decodeText, unicodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { expandPath, homeFolder, readSmallFile } from './small-file.ts';
 
 /** A context of the `nats` CLI. */
 export interface ContextFile {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { natsHome, valueOf } from '../../testing/nats-home';
-import { explainProblem } from './explain-problem';
-import { fault } from './socket-fault';
-import { resolveTarget, type TargetFlags } from './target';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { explainProblem } from './explain-problem.ts';
+import { fault } from './socket-fault.ts';
+import { resolveTarget, type TargetFlags } from './target.ts';
 
 it('says how to name a server if none is named and the default one is not there', () => {
   const { env, context } = natsHome();

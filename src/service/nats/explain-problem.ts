@@ -1,10 +1,10 @@
-import type { ConnectProblem, ConnectProblemCode, ProblemCause } from '../../domain/session/access/errors';
-import { claimsOf } from '../../domain/session/access/user-keys';
-import type { StartFailure } from '../failure';
-import { explainRejection } from './explain-rejection';
-import { unsupportedSeed } from './sign-in';
-import type { NatsTarget } from './target';
-import { thisClock, utcTime } from './validity';
+import type { ConnectProblem, ConnectProblemCode, ProblemCause } from '#domain/session/access/errors.ts';
+import { claimsOf } from '#domain/session/access/user-keys.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { explainRejection } from './explain-rejection.ts';
+import { unsupportedSeed } from './sign-in.ts';
+import type { NatsTarget } from './target.ts';
+import { thisClock, utcTime } from './validity.ts';
 
 interface Facts {
   readonly url: string;

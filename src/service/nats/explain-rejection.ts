@@ -1,6 +1,6 @@
-import { partsOf, type Credentials } from '../../domain/session/access/credentials';
-import type { StartFailure } from '../failure';
-import { thisClock } from './validity';
+import { partsOf, type Credentials } from '#domain/session/access/credentials.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { thisClock } from './validity.ts';
 
 const signInFlags = '--creds FILE, --nkey FILE, --user NAME with --password-file FILE, or --token-file FILE';
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { PassThrough } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { givingWay, givingWayLate } from './give-way';
+import { givingWay, givingWayLate } from './give-way.ts';
 
 it('passes on all bytes in order, and lets other work run in between', async () => {
   const socket = new PassThrough();

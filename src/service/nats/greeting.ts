@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { err, ok, type Result } from '../../lib/result';
-import { fault, type SocketFault } from './socket-fault';
+import { err, ok, type Result } from '#lib/result.ts';
+import { fault, type SocketFault } from './socket-fault.ts';
 
 /** An INFO lists the servers of the cluster, and otherwise has about 500 bytes. */
 export const maxLineBytes = 64 * 1024;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { maxLineBytes } from './greeting';
-import { ProtocolWatch } from './protocol-watch';
+import { maxLineBytes } from './greeting.ts';
+import { ProtocolWatch } from './protocol-watch.ts';
 
 it('finds the control lines wherever the chunks end, and none in a payload', () => {
   const bytes = Buffer.from("MSG é 1 8\r\n\r\n-ERR x\r\nHMSG a 1 b 0 0\r\n\r\nPONG\r\n-ERR 'Stale Connection'\r\n");

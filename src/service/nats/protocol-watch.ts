@@ -1,4 +1,4 @@
-import { maxLineBytes } from './greeting';
+import { maxLineBytes } from './greeting.ts';
 
 const [lineFeed, space, zero, letterH] = [0x0a, 0x20, 0x30, 0x48];
 const messageWord = Buffer.from('MSG ').readUInt32BE();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ServerList } from './server-list';
-import { serverAddress } from './server-urls';
+import { ServerList } from './server-list.ts';
+import { serverAddress } from './server-urls.ts';
 
 const configured = [serverAddress('n1')].filter((address) => address !== null);
 const urls = (...hosts: string[]) => hosts.map((host) => `nats://${host}:4222`);

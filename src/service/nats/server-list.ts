@@ -1,4 +1,4 @@
-import { serverAddress, type ServerAddress } from './server-urls';
+import { serverAddress, type ServerAddress } from './server-urls.ts';
 
 /** A dial may take seconds for each, and the list comes from outside. */
 const maxAdvertised = 32;

@@ -1,10 +1,10 @@
-import type { WireEvent, WireSocket } from '../../transport/wire';
-import type { ByteChannel, ChannelRoute } from './channel';
-import { parseInfo } from './greeting';
-import { ProtocolWatch } from './protocol-watch';
-import { fault, type SocketFault } from './socket-fault';
-import { TcpChannel } from './tcp-channel';
-import { webSocketChannel } from './web-socket-channel';
+import type { WireEvent, WireSocket } from '#transport/wire.ts';
+import type { ByteChannel, ChannelRoute } from './channel.ts';
+import { parseInfo } from './greeting.ts';
+import { ProtocolWatch } from './protocol-watch.ts';
+import { fault, type SocketFault } from './socket-fault.ts';
+import { TcpChannel } from './tcp-channel.ts';
+import { webSocketChannel } from './web-socket-channel.ts';
 
 /** A connection to a server that looks like a WebSocket to the dial and to nats.ws. */
 export class ServerSocket implements WireSocket {

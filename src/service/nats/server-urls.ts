@@ -1,8 +1,8 @@
 import { isIPv6 } from 'node:net';
-import { splitUserInfo, urlSecret, type SharedSecret } from '../../domain/session/access/credentials';
-import { err, ok, type Result } from '../../lib/result';
-import { parseUrl } from '../../transport/address';
-import type { StartFailure } from '../failure';
+import { splitUserInfo, urlSecret, type SharedSecret } from '#domain/session/access/credentials.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { parseUrl } from '#transport/address.ts';
+import type { StartFailure } from '#service/failure.ts';
 
 /** Where the `nats` CLI connects if no server is named. */
 export const defaultServer = '127.0.0.1';

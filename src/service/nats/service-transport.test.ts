@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import { dialFailure, dialTarget, hastyClock, natsHome, noAdvertisedServers, valueOf } from '../../testing/nats-home';
-import { serviceTransport } from './service-transport';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { dialFailure, dialTarget, hastyClock, natsHome, noAdvertisedServers, valueOf } from '#testing/nats-home.ts';
+import { serviceTransport } from './service-transport.ts';
 
 const info = (fields: object = {}) =>
   `INFO ${JSON.stringify({ client_id: 1, version: '2.15.1', max_payload: 1000, ...fields })}\r\n`;

@@ -1,19 +1,19 @@
 import { isIP } from 'node:net';
-import type { Clock } from '../../domain/base/clock';
-import type { Credentials } from '../../domain/session/access/credentials';
-import { claimsOf } from '../../domain/session/access/user-keys';
-import type { EngineDeps } from '../../engine/deps';
-import { err, ok } from '../../lib/result';
-import { connectTransport } from '../../transport/connect';
-import type { LinkProblem } from '../../transport/transport';
-import type { Wire } from '../../transport/wire';
-import type { ChannelRoute } from './channel';
-import { ServerList } from './server-list';
-import { ServerSocket } from './server-socket';
-import { serverAddress, type ServerAddress } from './server-urls';
-import { fault } from './socket-fault';
-import type { NatsTarget, TargetAccess } from './target';
-import { utcTime } from './validity';
+import type { Clock } from '#domain/base/clock.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import { claimsOf } from '#domain/session/access/user-keys.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { err, ok } from '#lib/result.ts';
+import { connectTransport } from '#transport/connect.ts';
+import type { LinkProblem } from '#transport/transport.ts';
+import type { Wire } from '#transport/wire.ts';
+import type { ChannelRoute } from './channel.ts';
+import { ServerList } from './server-list.ts';
+import { ServerSocket } from './server-socket.ts';
+import { serverAddress, type ServerAddress } from './server-urls.ts';
+import { fault } from './socket-fault.ts';
+import type { NatsTarget, TargetAccess } from './target.ts';
+import { utcTime } from './validity.ts';
 
 /** Keeps the servers of the main target from one run to the next. The list includes the configured ones. */
 export interface AdvertisedServers {

@@ -1,12 +1,12 @@
-import type { SharedSecret } from '../../domain/session/access/credentials';
-import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
-import { holdsJwt, signInFields } from '../../domain/session/access/read-credentials';
-import { err, ok, type Result } from '../../lib/result';
-import { isToken } from '../../transport/subject';
-import type { StartFailure } from '../failure';
-import { emptyContext, readContext, type ContextFields, type ContextFile } from './contexts';
-import { defaultServer, serverUrls, type ServerUrls } from './server-urls';
-import type { TargetFlags } from './target';
+import type { SharedSecret } from '#domain/session/access/credentials.ts';
+import type { JetStreamAddress } from '#domain/session/access/jetstream-address.ts';
+import { holdsJwt, signInFields } from '#domain/session/access/read-credentials.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isToken } from '#transport/subject.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { emptyContext, readContext, type ContextFields, type ContextFile } from './contexts.ts';
+import { defaultServer, serverUrls, type ServerUrls } from './server-urls.ts';
+import type { TargetFlags } from './target.ts';
 
 /** Where the settings of a target come from. Fixed at the start, so selecting another context later changes nothing. */
 export interface SettingSources {

@@ -1,18 +1,18 @@
-import type { Credentials, SharedSecret } from '../../domain/session/access/credentials';
+import type { Credentials, SharedSecret } from '#domain/session/access/credentials.ts';
 import {
   contentOf,
   externalReferencePattern,
   readCredentials,
   signInFields,
   type SignInField,
-} from '../../domain/session/access/read-credentials';
-import { userKeys } from '../../domain/session/access/user-keys';
-import { err, ok, type Result } from '../../lib/result';
-import { decodeText, unicodeText } from '../../lib/unicode-text';
-import type { StartFailure } from '../failure';
-import type { ContextFields } from './contexts';
-import type { TargetSettings } from './settings';
-import { expandPath, readSmallFile } from './small-file';
+} from '#domain/session/access/read-credentials.ts';
+import { userKeys } from '#domain/session/access/user-keys.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { decodeText, unicodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from '#service/failure.ts';
+import type { ContextFields } from './contexts.ts';
+import type { TargetSettings } from './settings.ts';
+import { expandPath, readSmallFile } from './small-file.ts';
 
 interface Secret {
   readonly text: string;

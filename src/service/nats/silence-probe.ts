@@ -1,6 +1,6 @@
 import { connect } from 'node:tls';
-import { tcpOptions, tlsOptions, type ChannelRoute } from './channel';
-import { fault, faultOf, isNotTls, type SocketFault } from './socket-fault';
+import { tcpOptions, tlsOptions, type ChannelRoute } from './channel.ts';
+import { fault, faultOf, isNotTls, type SocketFault } from './socket-fault.ts';
 
 /**
  * Finds out why a port accepts connections and sends no INFO, by offering it a TLS handshake on a second connection.

@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { errorCode } from '../state/files';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { errorCode } from '#service/state/files.ts';
 
 /** Enough for a bundle of all public CAs. */
 const maxFileBytes = 1024 * 1024;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { faultOf } from './socket-fault';
+import { faultOf } from './socket-fault.ts';
 
 it.each([
   ['ENOTFOUND', { code: 'unreachable', cause: 'unknownHost', detail: null }],

@@ -1,8 +1,8 @@
-import type { ProblemCause } from '../../domain/session/access/errors';
-import { isRecord } from '../../lib/is-record';
-import { sanitize } from '../../transport/connection-problem';
-import type { LinkProblem, LinkProblemCode } from '../../transport/transport';
-import { errorCode } from '../state/files';
+import type { ProblemCause } from '#domain/session/access/errors.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { sanitize } from '#transport/connection-problem.ts';
+import type { LinkProblem, LinkProblemCode } from '#transport/transport.ts';
+import { errorCode } from '#service/state/files.ts';
 
 /** Why a socket failed, below the NATS protocol. */
 export type SocketFault = Omit<LinkProblem, 'url'>;

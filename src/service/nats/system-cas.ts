@@ -2,8 +2,8 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import tls from 'node:tls';
-import { decodeText } from '../../lib/unicode-text';
-import { readSmallFile } from './small-file';
+import { decodeText } from '#lib/unicode-text.ts';
+import { readSmallFile } from './small-file.ts';
 
 /** Where systems keep their CAs. As for the `nats` CLI, the first bundle counts, and every folder. */
 const bundles = [

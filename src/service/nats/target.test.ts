@@ -2,10 +2,10 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import { natsHome, valueOf } from '../../testing/nats-home';
-import { newUser } from '../../testing/user-credentials';
-import { resolveAccountTarget, resolveTarget, targetName, type TargetFlags } from './target';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { natsHome, valueOf } from '#testing/nats-home.ts';
+import { newUser } from '#testing/user-credentials.ts';
+import { resolveAccountTarget, resolveTarget, targetName, type TargetFlags } from './target.ts';
 
 const admin = { url: 'nats://n1:4222', user: 'admin', password: 'hunter2' };
 const utf16 = (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le');

@@ -1,12 +1,12 @@
-import type { Credentials } from '../../domain/session/access/credentials';
-import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { findContext, howToName, selectedContext, type ContextFile } from './contexts';
-import { defaultServer, serverUrls, type ServerUrls } from './server-urls';
-import { readSettings, type SettingSources } from './settings';
-import { readSignIn } from './sign-in';
-import { readTlsFiles, type TlsFiles } from './tls-files';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { JetStreamAddress } from '#domain/session/access/jetstream-address.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { findContext, howToName, selectedContext, type ContextFile } from './contexts.ts';
+import { defaultServer, serverUrls, type ServerUrls } from './server-urls.ts';
+import { readSettings, type SettingSources } from './settings.ts';
+import { readSignIn } from './sign-in.ts';
+import { readTlsFiles, type TlsFiles } from './tls-files.ts';
 
 export interface TargetFlags {
   readonly context?: string | undefined;

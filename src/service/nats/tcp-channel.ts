@@ -1,11 +1,11 @@
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
-import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
-import { givingWay, givingWayLate } from './give-way';
-import { readGreeting, type ServerGreeting } from './greeting';
-import { serverAddress } from './server-urls';
-import { probeSilence } from './silence-probe';
-import { clientCertificateFault, fault, faultOf, type SocketFault } from './socket-fault';
+import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel.ts';
+import { givingWay, givingWayLate } from './give-way.ts';
+import { readGreeting, type ServerGreeting } from './greeting.ts';
+import { serverAddress } from './server-urls.ts';
+import { probeSilence } from './silence-probe.ts';
+import { clientCertificateFault, fault, faultOf, type SocketFault } from './socket-fault.ts';
 
 /** Servers send their INFO at once. One that waits for a handshake gives up after 2000 ms. */
 const silentAfterMs = 750;

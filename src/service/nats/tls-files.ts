@@ -1,12 +1,12 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
-import { err, ok, type Result } from '../../lib/result';
-import { decodeText } from '../../lib/unicode-text';
-import type { StartFailure } from '../failure';
-import { errorCode } from '../state/files';
-import type { ContextFields } from './contexts';
-import { expandPath, readSmallFile } from './small-file';
-import { pemCertificates, systemCas } from './system-cas';
+import { err, ok, type Result } from '#lib/result.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { errorCode } from '#service/state/files.ts';
+import type { ContextFields } from './contexts.ts';
+import { expandPath, readSmallFile } from './small-file.ts';
+import { pemCertificates, systemCas } from './system-cas.ts';
 
 export interface TlsFiles {
   /** Whether a CA or a client certificate is named. */

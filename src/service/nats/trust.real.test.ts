@@ -1,12 +1,12 @@
 import { dirname, join } from 'node:path';
 import { generate } from 'selfsigned';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { expectCliConnects } from '../../testing/cli-connects';
-import { dialFailure, dialTarget, natsHome, valueOf } from '../../testing/nats-home';
-import { resolveTarget } from './target';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { expectCliConnects } from '#testing/cli-connects.ts';
+import { dialFailure, dialTarget, natsHome, valueOf } from '#testing/nats-home.ts';
+import { resolveTarget } from './target.ts';
 
 const { path: binary } = await ensureNatsServer({ line: newestLine });
 

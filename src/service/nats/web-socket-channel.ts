@@ -1,10 +1,10 @@
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { WebSocket } from 'ws';
-import { errorCode } from '../state/files';
-import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
-import { givingWay, givingWayLate } from './give-way';
-import { fault, faultOf } from './socket-fault';
+import { errorCode } from '#service/state/files.ts';
+import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel.ts';
+import { givingWay, givingWayLate } from './give-way.ts';
+import { fault, faultOf } from './socket-fault.ts';
 
 /** The WebSocket port of a server. Without compression, which `ws` falls behind with on a busy machine. */
 export function webSocketChannel(route: ChannelRoute, events: ChannelEvents): ByteChannel {

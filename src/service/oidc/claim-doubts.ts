@@ -1,7 +1,7 @@
-import { isRecord } from '../../lib/is-record';
-import { hasGroupLines, hasLineFor, type NamedPerson } from '../access/roles-file';
-import { claimAt, type ClaimNames, type ProviderClaims } from './claims';
-import type { OidcSetup } from './oidc-setup';
+import { isRecord } from '#lib/is-record.ts';
+import { hasGroupLines, hasLineFor, type NamedPerson } from '#service/access/roles-file.ts';
+import { claimAt, type ClaimNames, type ProviderClaims } from './claims.ts';
+import type { OidcSetup } from './oidc-setup.ts';
 
 const maxGroupsNamed = 20;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { claimsToKeep, combineClaims, hasAllClaims, personInClaims } from './claims';
+import { claimsToKeep, combineClaims, hasAllClaims, personInClaims } from './claims.ts';
 
 it.each([
   ['groups', { groups: ['a', 1, 'b'] }, ['a', 'b']],

@@ -1,7 +1,7 @@
-import { isRecord } from '../../lib/is-record';
-import { err, ok, type Result } from '../../lib/result';
-import { isOutsideName, type NamedPerson } from '../access/roles-file';
-import type { OidcSetup } from './oidc-setup';
+import { isRecord } from '#lib/is-record.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isOutsideName, type NamedPerson } from '#service/access/roles-file.ts';
+import type { OidcSetup } from './oidc-setup.ts';
 
 export type ProviderClaims = Readonly<Record<string, unknown>>;
 export type ClaimNames = Pick<OidcSetup, 'nameClaim' | 'groupsClaim' | 'needsVerifiedAddress'>;

@@ -1,19 +1,19 @@
 import type { IncomingMessage } from 'node:http';
 import { randomPKCECodeVerifier } from 'openid-client';
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import type { HttpRefusal } from '../access/admission';
-import type { BrowserSessions } from '../access/browser-sessions';
-import { decrypt, encrypt } from '../access/cipher';
-import { newSecret } from '../access/secrets';
-import type { Site } from '../access/site';
-import type { HttpCall } from '../http/place';
-import type { Redirection } from '../http/reply';
-import { parseJson } from '../state/json-file';
-import type { Terminal } from '../terminal';
-import type { IdentityProvider } from './provider';
-import type { ProviderSessions } from './provider-sessions';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { HttpRefusal } from '#service/access/admission.ts';
+import type { BrowserSessions } from '#service/access/browser-sessions.ts';
+import { decrypt, encrypt } from '#service/access/cipher.ts';
+import { newSecret } from '#service/access/secrets.ts';
+import type { Site } from '#service/access/site.ts';
+import type { HttpCall } from '#service/http/place.ts';
+import type { Redirection } from '#service/http/reply.ts';
+import { parseJson } from '#service/state/json-file.ts';
+import type { Terminal } from '#service/terminal.ts';
+import type { IdentityProvider } from './provider.ts';
+import type { ProviderSessions } from './provider-sessions.ts';
 
 /** The time that a person has at the provider (ms). */
 const flowLasts: DurationMs = 900_000;

@@ -1,12 +1,12 @@
-import { err, ok, type Result } from '../../lib/result';
-import { isLoopback } from '../access/addresses';
-import type { RolesFile } from '../access/roles-file';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { httpUrl, proxyFor } from '../http/outbound';
-import { readSmallFile } from '../nats/small-file';
-import { pemCertificates, systemCas } from '../nats/system-cas';
-import { readSecret } from '../read-secret';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isLoopback } from '#service/access/addresses.ts';
+import type { RolesFile } from '#service/access/roles-file.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { httpUrl, proxyFor } from '#service/http/outbound.ts';
+import { readSmallFile } from '#service/nats/small-file.ts';
+import { pemCertificates, systemCas } from '#service/nats/system-cas.ts';
+import { readSecret } from '#service/read-secret.ts';
 
 export interface OidcSetup {
   readonly issuer: URL;

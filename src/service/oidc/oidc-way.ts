@@ -1,15 +1,15 @@
-import { oidcPaths } from '../../domain/session/access/sign-in';
-import { err } from '../../lib/result';
-import type { WayIn } from '../access/admission';
-import type { BrowserSessions, PersonOf } from '../access/browser-sessions';
-import { providerRefusals } from '../access/refusals';
-import { personByRoles } from '../access/roles-file';
-import type { Site } from '../access/site';
-import type { Terminal } from '../terminal';
-import { OidcFlow } from './oidc-flow';
-import type { OidcSetup } from './oidc-setup';
-import { IdentityProvider } from './provider';
-import { ProviderSessions } from './provider-sessions';
+import { oidcPaths } from '#domain/session/access/sign-in.ts';
+import { err } from '#lib/result.ts';
+import type { WayIn } from '#service/access/admission.ts';
+import type { BrowserSessions, PersonOf } from '#service/access/browser-sessions.ts';
+import { providerRefusals } from '#service/access/refusals.ts';
+import { personByRoles } from '#service/access/roles-file.ts';
+import type { Site } from '#service/access/site.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { OidcFlow } from './oidc-flow.ts';
+import type { OidcSetup } from './oidc-setup.ts';
+import { IdentityProvider } from './provider.ts';
+import { ProviderSessions } from './provider-sessions.ts';
 
 /** Lets in a browser whose person the identity provider has signed in, for as long as it confirms that. */
 export function openOidc(

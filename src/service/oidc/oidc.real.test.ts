@@ -1,19 +1,19 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { makeTemporaryFolder } from '../../../scripts/cluster/folder.ts';
-import { choosePort, releasePort } from '../../../scripts/cluster/ports.ts';
-import { systemClock } from '../../engine/system-clock';
-import { finishSignIn, startProvider, usualBehaviour } from '../../testing/identity-provider';
-import { recordingTerminal } from '../../testing/monitored-cluster';
-import { valueOf } from '../../testing/nats-home';
-import { generateCluster } from '../../testing/scripted-server/cluster';
-import { startScriptedServer } from '../../testing/scripted-server/scripted-server';
-import { readCommandLine } from '../command-line';
-import { serviceLog } from '../log/service-log';
-import { readSetup } from '../read-setup';
-import { startService, type RunningService } from '../start-service';
-import { confirmation } from './provider-sessions';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { finishSignIn, startProvider, usualBehaviour } from '#testing/identity-provider.ts';
+import { recordingTerminal } from '#testing/monitored-cluster.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { generateCluster } from '#testing/scripted-server/cluster.ts';
+import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { readCommandLine } from '#service/command-line.ts';
+import { serviceLog } from '#service/log/service-log.ts';
+import { readSetup } from '#service/read-setup.ts';
+import { startService, type RunningService } from '#service/start-service.ts';
+import { confirmation } from './provider-sessions.ts';
 
 type Sent = Record<string, string>;
 

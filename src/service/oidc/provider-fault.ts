@@ -1,5 +1,5 @@
 import { AuthorizationResponseError, ResponseBodyError, WWWAuthenticateChallengeError } from 'openid-client';
-import { errorCode } from '../state/files';
+import { errorCode } from '#service/state/files.ts';
 
 export interface ProviderFault {
   /** The provider has said no to this person. Otherwise it has said nothing that can be used. */

@@ -1,10 +1,10 @@
 import type { IncomingMessage } from 'node:http';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import type { CustomFetch } from 'openid-client';
-import type { Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { outboundRequest } from '../http/outbound';
-import type { OidcSetup } from './oidc-setup';
+import type { Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { outboundRequest } from '#service/http/outbound.ts';
+import type { OidcSetup } from './oidc-setup.ts';
 
 const maxResponseBytes = 1024 * 1024;
 /** Parsing all public CAs takes tens of milliseconds. */

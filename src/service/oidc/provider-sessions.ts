@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import type { providerRefusals } from '../access/refusals';
-import type { NamedPerson } from '../access/roles-file';
-import type { Secrets } from '../access/secrets';
-import { RecentKeys } from '../log/recent-keys';
-import { errorCode } from '../state/files';
-import { parseJson } from '../state/json-file';
-import type { Terminal } from '../terminal';
-import type { Identified, IdentityProvider, ProviderTokens } from './provider';
-import type { ProviderFault } from './provider-fault';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { providerRefusals } from '#service/access/refusals.ts';
+import type { NamedPerson } from '#service/access/roles-file.ts';
+import type { Secrets } from '#service/access/secrets.ts';
+import { RecentKeys } from '#service/log/recent-keys.ts';
+import { errorCode } from '#service/state/files.ts';
+import { parseJson } from '#service/state/json-file.ts';
+import type { Terminal } from '#service/terminal.ts';
+import type { Identified, IdentityProvider, ProviderTokens } from './provider.ts';
+import type { ProviderFault } from './provider-fault.ts';
 
 /** A session that is in use is confirmed this often, and lets no one in once that has failed for so long (ms). */
 export const confirmation = { every: 60_000, lasts: 300_000, retryAfter: 10_000 } as const;

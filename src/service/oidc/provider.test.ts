@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../lib/result';
-import { valueOf } from '../../testing/nats-home';
-import { readOidcSetup } from './oidc-setup';
-import { IdentityProvider } from './provider';
+import { ok } from '#lib/result.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { readOidcSetup } from './oidc-setup.ts';
+import { IdentityProvider } from './provider.ts';
 
 const entra = 'https://login.microsoftonline.com';
 

@@ -1,8 +1,8 @@
 import * as client from 'openid-client';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import type { NamedPerson } from '../access/roles-file';
-import { doubtsAbout } from './claim-doubts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { NamedPerson } from '#service/access/roles-file.ts';
+import { doubtsAbout } from './claim-doubts.ts';
 import {
   claimsToKeep,
   combineClaims,
@@ -10,12 +10,12 @@ import {
   personInClaims,
   type KeptClaims,
   type ProviderClaims,
-} from './claims';
-import type { OidcSetup } from './oidc-setup';
-import { faultOfProvider, faultOfUserInfo, type ProviderFault } from './provider-fault';
-import { orThrow, providerFetch } from './provider-fetch';
-import { habitsOf } from './provider-habits';
-import { SharedTokens } from './shared-tokens';
+} from './claims.ts';
+import type { OidcSetup } from './oidc-setup.ts';
+import { faultOfProvider, faultOfUserInfo, type ProviderFault } from './provider-fault.ts';
+import { orThrow, providerFetch } from './provider-fetch.ts';
+import { habitsOf } from './provider-habits.ts';
+import { SharedTokens } from './shared-tokens.ts';
 
 /** A refresh that is given up may still use up its token and so end the session. A discovery can be repeated. */
 const timeoutSeconds = { discovery: 5, other: 30 } as const;

@@ -1,5 +1,5 @@
-import { Serial } from '../../lib/serial';
-import type { Asked, Issued, ProviderTokens } from './provider';
+import { Serial } from '#lib/serial.ts';
+import type { Asked, Issued, ProviderTokens } from './provider.ts';
 
 interface OfPerson {
   /** `null`: none has been issued since the service started, or since the provider last refused them. */

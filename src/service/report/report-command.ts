@@ -1,21 +1,21 @@
 import { access, constants, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { DurationMs } from '../../domain/base/time';
-import { systemClock } from '../../engine/system-clock';
-import { err, ok, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
-import { englishTranslator } from '../../text/english';
-import { reportDocument, type ReportDocument } from '../../text/report/report-document';
-import { reportFile } from '../../text/report/report-file';
-import { reportSummary } from '../../text/report/report-items';
-import type { Translate } from '../../text/translator';
-import { serviceClient } from '../api/client';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { lookAtCluster, untilJudged } from '../passing-session';
-import { errorCode } from '../state/files';
-import { durationFlag, withDeadline, type TaskContext } from '../task';
-import { reportOfView } from './report-of-view';
+import type { DurationMs } from '#domain/base/time.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { englishTranslator } from '#text/english.ts';
+import { reportDocument, type ReportDocument } from '#text/report/report-document.ts';
+import { reportFile } from '#text/report/report-file.ts';
+import { reportSummary } from '#text/report/report-items.ts';
+import type { Translate } from '#text/translator.ts';
+import { serviceClient } from '#service/api/client.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { lookAtCluster, untilJudged } from '#service/passing-session.ts';
+import { errorCode } from '#service/state/files.ts';
+import { durationFlag, withDeadline, type TaskContext } from '#service/task.ts';
+import { reportOfView } from './report-of-view.ts';
 
 const askEvery: DurationMs = 2000;
 

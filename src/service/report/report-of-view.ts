@@ -1,8 +1,8 @@
-import type { TopicName } from '../../contract/contract';
-import type { EngineView } from '../../engine/session/engine-view';
-import { buildReport } from '../../text/report/build-report';
-import type { ReportDocument } from '../../text/report/report-document';
-import type { Translate } from '../../text/translator';
+import type { TopicName } from '#contract/contract.ts';
+import type { EngineView } from '#engine/session/engine-view.ts';
+import { buildReport } from '#text/report/build-report.ts';
+import type { ReportDocument } from '#text/report/report-document.ts';
+import type { Translate } from '#text/translator.ts';
 
 /** `null`: the cluster has not been read yet. */
 export function reportOfView(t: Translate, view: EngineView | null, replacesNames: boolean): ReportDocument | null {

@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
-import { serverName } from '../../domain/base/ids';
-import { UsageModule } from '../../engine/modules/usage/module';
-import { prepareBareServers } from '../../testing/bare-server';
-import { englishTranslator } from '../../text/english';
-import { serveCluster } from '../../testing/monitored-cluster';
-import { reportOfView } from './report-of-view';
+import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
+import { prepareBareServers } from '#testing/bare-server.ts';
+import { englishTranslator } from '#text/english.ts';
+import { serveCluster } from '#testing/monitored-cluster.ts';
+import { reportOfView } from './report-of-view.ts';
 
 const system = 'accounts { "$SYS" { users: [{ user: admin, password: p }] } }';
 const users = 'authorization { users: [{ user: app, password: p }] }';

@@ -1,19 +1,19 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { localMs } from '../../domain/base/time';
-import { FindingLog } from '../../domain/cluster/diagnosis/finding-log';
-import { maxIncidents } from '../../domain/cluster/incidents/log';
-import { ActivityLog } from '../../engine/modules/activity/activity-log';
-import { listKind, tracesKind } from '../../engine/modules/expected/expected-kinds';
-import type { DocumentStore } from '../../engine/storage/document-store';
-import { archivePart, restoredArchive, savedArchive } from './archive-part';
-import { unlessMissing } from './files';
-import { HistoryFiles } from './history-files';
-import { activityPart, alivePart } from './history-parts';
-import { findingsPart, incidentsPart, restoredIncidents, savedIncidents } from './incidents-part';
-import { replaceFile } from './replace-file';
-import { safeName } from './safe-name';
-import type { StateFolder } from './state-folder';
+import { localMs } from '#domain/base/time.ts';
+import { FindingLog } from '#domain/cluster/diagnosis/finding-log.ts';
+import { maxIncidents } from '#domain/cluster/incidents/log.ts';
+import { ActivityLog } from '#engine/modules/activity/activity-log.ts';
+import { listKind, tracesKind } from '#engine/modules/expected/expected-kinds.ts';
+import type { DocumentStore } from '#engine/storage/document-store.ts';
+import { archivePart, restoredArchive, savedArchive } from './archive-part.ts';
+import { unlessMissing } from './files.ts';
+import { HistoryFiles } from './history-files.ts';
+import { activityPart, alivePart } from './history-parts.ts';
+import { findingsPart, incidentsPart, restoredIncidents, savedIncidents } from './incidents-part.ts';
+import { replaceFile } from './replace-file.ts';
+import { safeName } from './safe-name.ts';
+import type { StateFolder } from './state-folder.ts';
 
 interface Keys {
   readonly from: string;

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { activityGroups, type ActivityRow } from '../../domain/actions/audit/activity';
-import { localMs } from '../../domain/base/time';
-import { EventArchive, type EntryTarget } from '../../engine/modules/activity/event-archive';
-import { Dictionary, mebibyte, saved } from './history-format';
-import { activityPart, savedPart } from './history-parts';
+import { activityGroups, type ActivityRow } from '#domain/actions/audit/activity.ts';
+import { localMs } from '#domain/base/time.ts';
+import { EventArchive, type EntryTarget } from '#engine/modules/activity/event-archive.ts';
+import { Dictionary, mebibyte, saved } from './history-format.ts';
+import { activityPart, savedPart } from './history-parts.ts';
 
 const { time, list, numbers } = saved;
 

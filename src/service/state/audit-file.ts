@@ -1,11 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { isRecord } from '../../lib/is-record';
-import { printable } from '../../lib/plain-json';
-import { appendLines, linesOf, newline } from './line-file';
-import { putFile } from './put-file';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { printable } from '#lib/plain-json.ts';
+import { appendLines, linesOf, newline } from './line-file.ts';
+import { putFile } from './put-file.ts';
 
 /** One file of the audit log: a JSON line for each state of an entry, of which the last one counts. */
 

@@ -1,12 +1,12 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { localMs } from '../../domain/base/time';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { releasedAuditLog } from '../../testing/first-release';
-import { temporaryFolder } from '../../testing/state-folder';
-import { FileAuditStore } from './audit-store';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { localMs } from '#domain/base/time.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { releasedAuditLog } from '#testing/first-release.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { FileAuditStore } from './audit-store.ts';
 
 const entry = (index: number, day = '2026-12-15'): AuditEntry => ({
   ...releasedAuditLog[0]!,

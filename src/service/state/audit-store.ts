@@ -1,13 +1,13 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { auditIdsToEvict, maxAuditEntries, type AuditEntry } from '../../domain/actions/audit/entry';
-import type { Clock } from '../../domain/base/clock';
-import type { AuditStore } from '../../engine/storage/audit-store';
-import { Serial } from '../../lib/serial';
-import { appendEntry, readEntries, removeLinesBefore } from './audit-file';
-import { causeOf, folderClosed, unlessMissing } from './files';
-import { safeName } from './safe-name';
-import { diskOf } from './state-disk';
+import { auditIdsToEvict, maxAuditEntries, type AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AuditStore } from '#engine/storage/audit-store.ts';
+import { Serial } from '#lib/serial.ts';
+import { appendEntry, readEntries, removeLinesBefore } from './audit-file.ts';
+import { causeOf, folderClosed, unlessMissing } from './files.ts';
+import { safeName } from './safe-name.ts';
+import { diskOf } from './state-disk.ts';
 
 /** For all clusters together. About 100,000 actions. */
 const maxAuditBytes = 128 * 2 ** 20;

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { damagedDocument } from '../../engine/storage/document-store';
-import { temporaryFolder } from '../../testing/state-folder';
-import { FileDocumentStore } from './document-store';
-import { safeName } from './safe-name';
+import { damagedDocument } from '#engine/storage/document-store.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { FileDocumentStore } from './document-store.ts';
+import { safeName } from './safe-name.ts';
 
 const notes = { name: 'notes', version: 1 };
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { damagedDocument, type DocumentKind, type DocumentStore } from '../../engine/storage/document-store';
-import { Serial } from '../../lib/serial';
-import { folderClosed } from './files';
-import { parseJson, readJsonFile } from './json-file';
-import { readStateFile, replaceOrHold } from './replace-file';
-import { safeName } from './safe-name';
+import { damagedDocument, type DocumentKind, type DocumentStore } from '#engine/storage/document-store.ts';
+import { Serial } from '#lib/serial.ts';
+import { folderClosed } from './files.ts';
+import { parseJson, readJsonFile } from './json-file.ts';
+import { readStateFile, replaceOrHold } from './replace-file.ts';
+import { safeName } from './safe-name.ts';
 
 const document = v.object({ value: v.unknown() });
 

@@ -1,12 +1,12 @@
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { FailureLedger } from '../../domain/failures/ledger';
-import { failDisk } from '../../testing/failing-disk';
-import { aFailure, failuresUpTo } from '../../testing/failure-reports';
-import { temporaryFolder } from '../../testing/state-folder';
-import { FailureJournal } from './failure-journal';
+import { localMs } from '#domain/base/time.ts';
+import { FailureLedger } from '#domain/failures/ledger.ts';
+import { failDisk } from '#testing/failing-disk.ts';
+import { aFailure, failuresUpTo } from '#testing/failure-reports.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { FailureJournal } from './failure-journal.ts';
 
 /** A ledger that is restored from the folder's journal, and saved to it. */
 async function open(folder: string) {

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { FailureLedger, SavedMessage } from '../../domain/failures/ledger';
-import type { TrackedMessage } from '../../domain/failures/tracked-message';
-import { droppedLineOf, journalHead, lineOf, readLine } from './failure-lines';
-import { causeOf, errorCode } from './files';
-import { appendLines, linesOf } from './line-file';
-import { putFile } from './put-file';
-import { diskOf } from './state-disk';
+import type { FailureLedger, SavedMessage } from '#domain/failures/ledger.ts';
+import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { droppedLineOf, journalHead, lineOf, readLine } from './failure-lines.ts';
+import { causeOf, errorCode } from './files.ts';
+import { appendLines, linesOf } from './line-file.ts';
+import { putFile } from './put-file.ts';
+import { diskOf } from './state-disk.ts';
 
 /** The file is written anew once it has this many lines more than twice its messages. */
 const spareLines = 10_000;

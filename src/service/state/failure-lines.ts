@@ -1,16 +1,16 @@
 import * as v from 'valibot';
-import { count } from '../../domain/base/count';
-import { accountId, accountInKey, consumerPlace } from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
-import type { SavedMessage } from '../../domain/failures/ledger';
+import { count } from '#domain/base/count.ts';
+import { accountId, accountInKey, consumerPlace } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { SavedMessage } from '#domain/failures/ledger.ts';
 import {
   sentOutcomes,
   skipReasons,
   type FailureReport,
   type TrackedMessage,
   type TrackedRef,
-} from '../../domain/failures/tracked-message';
-import { mebibyte, saved, type HistoryPart } from './history-format';
+} from '#domain/failures/tracked-message.ts';
+import { mebibyte, saved, type HistoryPart } from './history-format.ts';
 
 /** The first line of a journal of failed messages. Each other line is a message as it was then, or names one that is dropped. */
 export const journalHead = '{"version":1}';

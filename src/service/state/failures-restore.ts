@@ -1,9 +1,9 @@
-import { count } from '../../domain/base/count';
-import type { LocalMs } from '../../domain/base/time';
-import type { SavedMessage } from '../../domain/failures/ledger';
-import type { SessionHistory } from '../../engine/modules/history/module';
-import { formerFailuresPart, listeningPart } from './failure-lines';
-import type { HistoryFiles } from './history-files';
+import { count } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { SavedMessage } from '#domain/failures/ledger.ts';
+import type { SessionHistory } from '#engine/modules/history/module.ts';
+import { formerFailuresPart, listeningPart } from './failure-lines.ts';
+import type { HistoryFiles } from './history-files.ts';
 
 export async function readFailures(
   files: HistoryFiles,

@@ -1,6 +1,6 @@
-import type { StartFailure } from '../failure';
-import { causeOf, errorCode } from './files';
-import type { LockHolder } from './lock-socket';
+import type { StartFailure } from '#service/failure.ts';
+import { causeOf, errorCode } from './files.ts';
+import type { LockHolder } from './lock-socket.ts';
 
 const elsewhere = 'choose another folder with --state';
 

@@ -1,8 +1,8 @@
-import type { StartFailure } from '../failure';
-import { inUse } from './failures';
-import { checkFormat } from './format';
-import { holderOf, takeLock, type ReleaseLock } from './lock';
-import type { LockDuties } from './lock-socket';
+import type { StartFailure } from '#service/failure.ts';
+import { inUse } from './failures.ts';
+import { checkFormat } from './format.ts';
+import { holderOf, takeLock, type ReleaseLock } from './lock.ts';
+import type { LockDuties } from './lock-socket.ts';
 
 /** The lock of a service that may have had to start without it, because a lock needs room on the disk too. */
 export class FolderLock {

@@ -1,13 +1,13 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { StartFailure } from '../failure';
-import { fromNewerVersion, notAStateFolder } from './failures';
-import { unlessMissing } from './files';
-import { parseJson } from './json-file';
-import { lockName } from './lock';
-import { unfinishedSuffix } from './put-file';
-import { replaceFile } from './replace-file';
+import type { StartFailure } from '#service/failure.ts';
+import { fromNewerVersion, notAStateFolder } from './failures.ts';
+import { unlessMissing } from './files.ts';
+import { parseJson } from './json-file.ts';
+import { lockName } from './lock.ts';
+import { unfinishedSuffix } from './put-file.ts';
+import { replaceFile } from './replace-file.ts';
 
 /** Increment when earlier versions could no longer read, or would damage, anything in the folder. */
 const formatVersion = 1;

@@ -1,9 +1,9 @@
 /** How `conclave open` adds the file of a code when the disk does not take it: the service holds it instead. */
 import { join, relative } from 'node:path';
 import * as v from 'valibot';
-import { parseJson } from './json-file';
-import { holderOf } from './lock';
-import { replaceFile } from './replace-file';
+import { parseJson } from './json-file.ts';
+import { holderOf } from './lock.ts';
+import { replaceFile } from './replace-file.ts';
 
 const handedFile = v.object({
   name: v.pipe(v.string(), v.regex(/^access\/codes\/[\da-f]+\.json$/)),

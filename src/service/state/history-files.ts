@@ -1,12 +1,12 @@
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { FailureLedger } from '../../domain/failures/ledger';
-import { Serial } from '../../lib/serial';
-import { FailureJournal } from './failure-journal';
-import { errorCode, unlessMissing } from './files';
-import { decodePart, encodePart, type HistoryContent, type HistoryPart } from './history-format';
-import { replaceFile } from './replace-file';
-import { safeName } from './safe-name';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import { Serial } from '#lib/serial.ts';
+import { FailureJournal } from './failure-journal.ts';
+import { errorCode, unlessMissing } from './files.ts';
+import { decodePart, encodePart, type HistoryContent, type HistoryPart } from './history-format.ts';
+import { replaceFile } from './replace-file.ts';
+import { safeName } from './safe-name.ts';
 
 /** A test cluster counts as new after each reset. */
 export const maxClusterHistories = 10;

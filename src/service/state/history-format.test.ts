@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { encodePart, mebibyte } from './history-format';
+import { encodePart, mebibyte } from './history-format.ts';
 
 const part = { name: 'texts', maxBytes: 8 * mebibyte, head: v.null(), item: v.string() };
 const long = 'x'.repeat(mebibyte);

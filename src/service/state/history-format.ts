@@ -7,9 +7,9 @@ import {
   accountId,
   streamName,
   consumerName,
-} from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+} from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
 
 /** Incremented on every incompatible change; other versions are not read. */
 const historyVersion = 1;

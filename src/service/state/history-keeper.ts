@@ -1,20 +1,20 @@
-import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import type { StreamKey } from '../../domain/base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../domain/base/time';
-import type { IncidentLog } from '../../domain/cluster/incidents/log';
-import { saveLag } from '../../domain/cluster/lag/saved';
-import { isBulk, type Run } from '../../domain/runs/run';
-import type { SessionHistory } from '../../engine/modules/history/module';
-import type { HistoryKeeper } from '../../engine/storage/history-store';
-import { archivePart, savedArchive } from './archive-part';
-import { listeningPart } from './failure-lines';
-import type { HistoryFiles } from './history-files';
-import type { HistoryPart } from './history-format';
-import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts';
-import { readHistory, restoreHistory, type EarlierHistory } from './history-restore';
-import { findingsPart, incidentsPart, savedIncidents } from './incidents-part';
-import { runsPart, savedRuns } from './runs-part';
-import { savedTrends, trendsPart, weeksPart } from './trends-part';
+import type { EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { IncidentLog } from '#domain/cluster/incidents/log.ts';
+import { saveLag } from '#domain/cluster/lag/saved.ts';
+import { isBulk, type Run } from '#domain/runs/run.ts';
+import type { SessionHistory } from '#engine/modules/history/module.ts';
+import type { HistoryKeeper } from '#engine/storage/history-store.ts';
+import { archivePart, savedArchive } from './archive-part.ts';
+import { listeningPart } from './failure-lines.ts';
+import type { HistoryFiles } from './history-files.ts';
+import type { HistoryPart } from './history-format.ts';
+import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts.ts';
+import { readHistory, restoreHistory, type EarlierHistory } from './history-restore.ts';
+import { findingsPart, incidentsPart, savedIncidents } from './incidents-part.ts';
+import { runsPart, savedRuns } from './runs-part.ts';
+import { savedTrends, trendsPart, weeksPart } from './trends-part.ts';
 
 /** The least time between two saves of a part (ms). */
 export const saveIntervals = { events: 2000, alive: 10_000, trends: 60_000, lag: 180_000, weeks: 1_800_000 } as const;

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import type { ActivityRow, ClusterEventKind } from '../../domain/actions/audit/activity';
-import type { ActionName } from '../../domain/actions/commands/action-name';
-import type { NotVerifiedReason } from '../../domain/actions/commands/command';
-import type { RefusalReason } from '../../domain/actions/commands/refusal';
-import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import { accountId, peerId, type StreamKey } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
-import type { EventChannel } from '../../domain/replies/client-event';
-import type { ConnectionState } from '../../domain/replies/observation';
-import { mebibyte, saved, type HistoryPart } from './history-format';
+import type { ActivityRow, ClusterEventKind } from '#domain/actions/audit/activity.ts';
+import type { ActionName } from '#domain/actions/commands/action-name.ts';
+import type { NotVerifiedReason } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import type { EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import { accountId, peerId, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { EventChannel } from '#domain/replies/client-event.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { mebibyte, saved, type HistoryPart } from './history-format.ts';
 
 const { time, count, server, domain, stream, consumer, code, list, kind, numbers } = saved;
 const text = v.nullable(v.string());

@@ -1,17 +1,17 @@
-import { interrupted } from '../../domain/actions/evacuation/interrupted';
-import { localMs, type LocalMs } from '../../domain/base/time';
-import { resumeIncidents } from '../../domain/cluster/incidents/resume';
-import { restoreLag } from '../../domain/cluster/lag/saved';
-import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
-import type { SavedMessage } from '../../domain/failures/ledger';
-import type { SessionHistory } from '../../engine/modules/history/module';
-import { archivePart, restoredArchive } from './archive-part';
-import { readFailures, restoreFailures } from './failures-restore';
-import type { HistoryFiles } from './history-files';
-import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts';
-import { findingsPart, incidentsPart, restoredIncidents } from './incidents-part';
-import { restoreRuns, runsPart } from './runs-part';
-import { restoreTrends, trendsPart, weeksPart } from './trends-part';
+import { interrupted } from '#domain/actions/evacuation/interrupted.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { resumeIncidents } from '#domain/cluster/incidents/resume.ts';
+import { restoreLag } from '#domain/cluster/lag/saved.ts';
+import { evidenceBefore } from '#domain/cluster/meta/leader-evidence.ts';
+import type { SavedMessage } from '#domain/failures/ledger.ts';
+import type { SessionHistory } from '#engine/modules/history/module.ts';
+import { archivePart, restoredArchive } from './archive-part.ts';
+import { readFailures, restoreFailures } from './failures-restore.ts';
+import type { HistoryFiles } from './history-files.ts';
+import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts.ts';
+import { findingsPart, incidentsPart, restoredIncidents } from './incidents-part.ts';
+import { restoreRuns, runsPart } from './runs-part.ts';
+import { restoreTrends, trendsPart, weeksPart } from './trends-part.ts';
 
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 

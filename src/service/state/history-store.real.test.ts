@@ -1,14 +1,14 @@
-import '../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { createCommands } from '../../commands/create-commands';
-import { memoryInventoryStore } from '../../engine/storage/inventory-store';
-import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
-import { operate } from '../../testing/engine/operate';
-import { startTestPage } from '../../testing/engine/test-page';
-import { temporaryFolder } from '../../testing/state-folder';
-import { fileHistoryStore } from './history-store';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { fileHistoryStore } from './history-store.ts';
 
 const line = '2.15';
 /** Milliseconds. */

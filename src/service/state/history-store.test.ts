@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
+import type { EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
 import {
   accountId,
   consumerKey,
@@ -10,15 +10,15 @@ import {
   serverName,
   streamKey,
   streamName,
-} from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
-import { aCluster, at, type TestCluster } from '../../testing/builders';
-import { aRun } from '../../testing/evacuate';
-import { historyRun, identifiedRun } from '../../testing/history-run';
-import { Replay } from '../../testing/replay';
-import { temporaryFolder } from '../../testing/state-folder';
-import { maxClusterHistories } from './history-files';
-import { activityPart } from './history-parts';
+} from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { aRun } from '#testing/evacuate.ts';
+import { historyRun, identifiedRun } from '#testing/history-run.ts';
+import { Replay } from '#testing/replay.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { maxClusterHistories } from './history-files.ts';
+import { activityPart } from './history-parts.ts';
 
 const healthy = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('ONE', ['n3']);
 const lagging = healthy.changeStream('S', { positions: { n2: 60 } });

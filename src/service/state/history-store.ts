@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import type { HistoryStore } from '../../engine/storage/history-store';
-import { HistoryFiles } from './history-files';
-import { FileHistoryKeeper } from './history-keeper';
+import type { HistoryStore } from '#engine/storage/history-store.ts';
+import { HistoryFiles } from './history-files.ts';
+import { FileHistoryKeeper } from './history-keeper.ts';
 
 /** Keeps each cluster's history in `<stateFolder>/history`. `settled` resolves once nothing is left to write. */
 export function fileHistoryStore(

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { accountId, type StreamKey } from '../../domain/base/ids';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import { severities } from '../../domain/cluster/diagnosis/finding';
-import type { FindingSpell } from '../../domain/cluster/diagnosis/finding-log';
-import { metaLosses, type AffectedStreams, type IncidentRecord } from '../../domain/cluster/incidents/incident';
-import { Dictionary, mebibyte, saved, type HistoryPart } from './history-format';
-import { savedPart } from './history-parts';
+import { accountId, type StreamKey } from '#domain/base/ids.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { severities } from '#domain/cluster/diagnosis/finding.ts';
+import type { FindingSpell } from '#domain/cluster/diagnosis/finding-log.ts';
+import { metaLosses, type AffectedStreams, type IncidentRecord } from '#domain/cluster/incidents/incident.ts';
+import { Dictionary, mebibyte, saved, type HistoryPart } from './history-format.ts';
+import { savedPart } from './history-parts.ts';
 
 const { time, count, server, domain, stream, code, list, kind, numbers } = saved;
 

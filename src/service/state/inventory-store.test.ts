@@ -1,13 +1,13 @@
 import { mkdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { blockKey, type Inventory, type RememberedStream } from '../../domain/cluster/inventory/inventory';
-import { restoreInventory } from '../../domain/cluster/inventory/stored';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { temporaryFolder } from '../../testing/state-folder';
-import { FileInventoryStore } from './inventory-store';
+import { accountId, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { blockKey, type Inventory, type RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import { restoreInventory } from '#domain/cluster/inventory/stored.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { FileInventoryStore } from './inventory-store.ts';
 
 function blocks(
   account: string,

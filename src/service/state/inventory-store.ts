@@ -1,21 +1,21 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { StreamName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { StreamName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import {
   streamsIn,
   type BlockKey,
   type Inventory,
   type RememberedStream,
-} from '../../domain/cluster/inventory/inventory';
-import { restoreInventory, storedInventory, storeInventory } from '../../domain/cluster/inventory/stored';
-import type { InventoryStore } from '../../engine/storage/inventory-store';
-import { Serial } from '../../lib/serial';
-import { causeOf, folderClosed } from './files';
-import { readJsonFile } from './json-file';
-import { replaceFile } from './replace-file';
-import { safeName } from './safe-name';
+} from '#domain/cluster/inventory/inventory.ts';
+import { restoreInventory, storedInventory, storeInventory } from '#domain/cluster/inventory/stored.ts';
+import type { InventoryStore } from '#engine/storage/inventory-store.ts';
+import { Serial } from '#lib/serial.ts';
+import { causeOf, folderClosed } from './files.ts';
+import { readJsonFile } from './json-file.ts';
+import { replaceFile } from './replace-file.ts';
+import { safeName } from './safe-name.ts';
 
 /** Positions and times change with every poll, and matter little after a crash. They wait this long (ms). */
 const routineDelay: DurationMs = 300_000;

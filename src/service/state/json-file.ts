@@ -1,7 +1,7 @@
 import { rename } from 'node:fs/promises';
 import * as v from 'valibot';
-import { causeOf } from './files';
-import { readStateFile } from './replace-file';
+import { causeOf } from './files.ts';
+import { readStateFile } from './replace-file.ts';
 
 /** `null` if the text is not JSON of this shape. */
 export function parseJson<T>(text: string, schema: v.GenericSchema<unknown, T>): T | null {

@@ -1,14 +1,14 @@
 import { dirname } from 'node:path';
 import * as v from 'valibot';
-import { clusterName, serverId } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import type { KnownClusterStore } from '../../engine/storage/known-cluster-store';
-import { Serial } from '../../lib/serial';
-import { folderClosed } from './files';
-import { readJsonFile } from './json-file';
-import { replaceOrHold } from './replace-file';
-import { storedClusters } from './stored-clusters';
+import { clusterName, serverId } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { clustersToEvict, type KnownCluster } from '#domain/cluster/known-clusters/known-cluster.ts';
+import type { KnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { Serial } from '#lib/serial.ts';
+import { folderClosed } from './files.ts';
+import { readJsonFile } from './json-file.ts';
+import { replaceOrHold } from './replace-file.ts';
+import { storedClusters } from './stored-clusters.ts';
 
 export interface FileKnownClusterStoreDeps {
   readonly path: string;

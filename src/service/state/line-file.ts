@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { open, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
-import { createFolder, fileMode, syncFolder } from './files';
+import { createFolder, fileMode, syncFolder } from './files.ts';
 
 export const newline = 0x0a;
 

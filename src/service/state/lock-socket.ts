@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import { errorCode } from './files';
-import { parseJson } from './json-file';
+import type { DurationMs } from '#domain/base/time.ts';
+import { errorCode } from './files.ts';
+import { parseJson } from './json-file.ts';
 
 /** What the process that holds a lock says about itself. */
 export interface LockHolder {

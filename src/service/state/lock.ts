@@ -7,9 +7,9 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { chmod, mkdir, readdir, realpath, rename, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { err, ok, type Result } from '../../lib/result';
-import { errorCode, fileMode, folderMode, unlessMissing } from './files';
-import { askHolder, listenAsHolder, type LockDuties, type LockHolder } from './lock-socket';
+import { err, ok, type Result } from '#lib/result.ts';
+import { errorCode, fileMode, folderMode, unlessMissing } from './files.ts';
+import { askHolder, listenAsHolder, type LockDuties, type LockHolder } from './lock-socket.ts';
 
 /** The names of the lock, and of the folders that compete for it, start with this. */
 export const lockName = 'conclave.lock';

@@ -7,8 +7,8 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../testing/state-folder';
-import { openStateFolder, runningAt } from './state-folder';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { openStateFolder, runningAt } from './state-folder.ts';
 
 const outDir = mkdtempSync(join(tmpdir(), 'state-holder-'));
 /** A Node 20 that is built against a newer libuv cannot give up root by itself, so it is started without. */

@@ -1,7 +1,7 @@
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, resolve, sep } from 'node:path';
-import { Serial } from '../../lib/serial';
-import { createFolder, fileMode, syncFolder } from './files';
+import { Serial } from '#lib/serial.ts';
+import { createFolder, fileMode, syncFolder } from './files.ts';
 
 /** Ends the name of a file while it is being written. The next write reuses what a killed process left. */
 export const unfinishedSuffix = '.tmp';

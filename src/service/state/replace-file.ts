@@ -1,9 +1,9 @@
 /** The files of a state folder as the service sees them: with the changes that its disk has not taken yet. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { unlessMissing } from './files';
-import { putFile, type FileContent } from './put-file';
-import { diskOf } from './state-disk';
+import { unlessMissing } from './files.ts';
+import { putFile, type FileContent } from './put-file.ts';
+import { diskOf } from './state-disk.ts';
 
 /** Rejects unless the change is on disk. In an open state folder it applies even so, and is written later. */
 export function replaceFile(path: string, content: FileContent): Promise<void> {

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { bulkCommand } from '../../domain/actions/bulk/bulk';
-import { accountId } from '../../domain/base/ids';
-import { isBulk, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '../../domain/runs/run';
-import type { SessionHistory } from '../../engine/modules/history/module';
-import type { RunsModule } from '../../engine/modules/runs/module';
-import { mebibyte, saved } from './history-format';
+import { bulkCommand } from '#domain/actions/bulk/bulk.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { isBulk, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '#domain/runs/run.ts';
+import type { SessionHistory } from '#engine/modules/history/module.ts';
+import type { RunsModule } from '#engine/modules/runs/module.ts';
+import { mebibyte, saved } from './history-format.ts';
 
 const { time, count, server, domain, stream, kind } = saved;
 const account = v.pipe(v.string(), v.transform(accountId));

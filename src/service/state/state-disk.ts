@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { utimes } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import { causeOf } from './files';
-import { putFile, replacementsDone, type FileContent } from './put-file';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { causeOf } from './files.ts';
+import { putFile, replacementsDone, type FileContent } from './put-file.ts';
 
 export const diskRetryPeriod: DurationMs = 5000;
 

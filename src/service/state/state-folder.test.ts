@@ -1,15 +1,15 @@
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { clusterName, serverId } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import { releasedAuditLog, releasedInventory } from '../../testing/first-release';
-import { temporaryFolder } from '../../testing/state-folder';
-import { unusable } from './failures';
-import { replaceFile } from './replace-file';
-import { safeName } from './safe-name';
-import { defaultStateFolder, openStateFolder, runningAt, type StateFolder } from './state-folder';
+import { clusterName, serverId } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { KnownCluster } from '#domain/cluster/known-clusters/known-cluster.ts';
+import { releasedAuditLog, releasedInventory } from '#testing/first-release.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { unusable } from './failures.ts';
+import { replaceFile } from './replace-file.ts';
+import { safeName } from './safe-name.ts';
+import { defaultStateFolder, openStateFolder, runningAt, type StateFolder } from './state-folder.ts';
 
 async function open(path: string, warn: (text: string) => void = expect.unreachable): Promise<StateFolder> {
   const opened = await openStateFolder(path, warn);

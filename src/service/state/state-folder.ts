@@ -1,19 +1,19 @@
 import { access, chmod, constants } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
-import type { Clock } from '../../domain/base/clock';
-import { systemClock } from '../../engine/system-clock';
-import { err, ok, type Result } from '../../lib/result';
-import type { StartFailure } from '../failure';
-import { unusable } from './failures';
-import { createFolder, folderMode, isDiskFault } from './files';
-import { FolderLock } from './folder-lock';
-import { checkFormat, ensureFormat, hasFormat, writeFormat } from './format';
-import { takeOver } from './hand-over';
-import { holderOf } from './lock';
-import { safeName } from './safe-name';
-import { StateDisk } from './state-disk';
-import { openStores, type StateStores } from './state-stores';
+import type { Clock } from '#domain/base/clock.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { unusable } from './failures.ts';
+import { createFolder, folderMode, isDiskFault } from './files.ts';
+import { FolderLock } from './folder-lock.ts';
+import { checkFormat, ensureFormat, hasFormat, writeFormat } from './format.ts';
+import { takeOver } from './hand-over.ts';
+import { holderOf } from './lock.ts';
+import { safeName } from './safe-name.ts';
+import { StateDisk } from './state-disk.ts';
+import { openStores, type StateStores } from './state-stores.ts';
 
 /** The folder in which one service keeps what outlives it. */
 export interface LockedFolder {

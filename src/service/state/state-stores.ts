@@ -1,13 +1,13 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { EngineDeps } from '../../engine/deps';
-import { systemClock } from '../../engine/system-clock';
-import { FileAuditStore } from './audit-store';
-import { FileDocumentStore } from './document-store';
-import { unlessMissing } from './files';
-import { FileInventoryStore } from './inventory-store';
-import { FileKnownClusterStore } from './known-cluster-store';
-import { safeName } from './safe-name';
+import type { EngineDeps } from '#engine/deps.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { FileAuditStore } from './audit-store.ts';
+import { FileDocumentStore } from './document-store.ts';
+import { unlessMissing } from './files.ts';
+import { FileInventoryStore } from './inventory-store.ts';
+import { FileKnownClusterStore } from './known-cluster-store.ts';
+import { safeName } from './safe-name.ts';
 
 export interface StateStores {
   readonly stores: Pick<EngineDeps, 'clusters' | 'inventory' | 'audit' | 'documents'>;

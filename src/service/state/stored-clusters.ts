@@ -1,7 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { unlessMissing } from './files';
-import { keyOfSafeName } from './safe-name';
+import { unlessMissing } from './files.ts';
+import { keyOfSafeName } from './safe-name.ts';
 
 /** The files that a state folder has under one cluster's key. */
 export interface StoredCluster {

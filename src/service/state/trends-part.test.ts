@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { TrendHistory } from '../../domain/cluster/trends/history';
-import { restoreTrends, savedTrends } from './trends-part';
+import { localMs } from '#domain/base/time.ts';
+import { TrendHistory } from '#domain/cluster/trends/history.ts';
+import { restoreTrends, savedTrends } from './trends-part.ts';
 
 it.each([3, 4000, 20_000])('restores every value of %i streams', (streams) => {
   const [saved, restored] = [new TrendHistory(), new TrendHistory()];

@@ -1,17 +1,11 @@
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
-import type { LocalMs } from '../../domain/base/time';
-import { maxTrendBytes, type TrendHistory } from '../../domain/cluster/trends/history';
-import type { Frame } from '../../domain/cluster/trends/table';
-import {
-  sampledRanges,
-  trendKinds,
-  trendMetrics,
-  trendRanges,
-  type TrendRange,
-} from '../../domain/cluster/trends/trend';
-import { catchUpWeeks } from '../../domain/cluster/trends/weeks';
-import { mebibyte, saved } from './history-format';
+import type { LocalMs } from '#domain/base/time.ts';
+import { maxTrendBytes, type TrendHistory } from '#domain/cluster/trends/history.ts';
+import type { Frame } from '#domain/cluster/trends/table.ts';
+import { sampledRanges, trendKinds, trendMetrics, trendRanges, type TrendRange } from '#domain/cluster/trends/trend.ts';
+import { catchUpWeeks } from '#domain/cluster/trends/weeks.ts';
+import { mebibyte, saved } from './history-format.ts';
 
 const { count } = saved;
 const time = v.pipe(saved.time, v.transform(Number));

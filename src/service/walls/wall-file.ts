@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { readJsonFile } from '../state/json-file';
-import { replaceFile } from '../state/replace-file';
+import { readJsonFile } from '#service/state/json-file.ts';
+import { replaceFile } from '#service/state/replace-file.ts';
 
 /** Secrets are stored as their SHA-256 hashes. */
 const storedWallSchema = v.object({

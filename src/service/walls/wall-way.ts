@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http';
-import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import type { Admission, HttpRefusal, WayIn } from '../access/admission';
-import type { Site } from '../access/site';
-import type { Place } from '../http/place';
-import type { StoredWall } from './wall-file';
-import type { Walls } from './walls';
+import type { DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { Admission, HttpRefusal, WayIn } from '#service/access/admission.ts';
+import type { Site } from '#service/access/site.ts';
+import type { Place } from '#service/http/place.ts';
+import type { StoredWall } from './wall-file.ts';
+import type { Walls } from './walls.ts';
 
 /** The longest that browsers keep a cookie. A running wall renews its own every day. */
 const cookieLifetime: DurationMs = 400 * 24 * 3_600_000;

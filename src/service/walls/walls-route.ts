@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import type { AuditedWallChange } from '../../contract/features/routes';
-import type { Person } from '../../domain/session/access/roles';
+import type { AuditedWallChange } from '#contract/features/routes.ts';
+import type { Person } from '#domain/session/access/roles.ts';
 import {
   provisionedWall,
   wallDraftSchema,
@@ -9,15 +9,15 @@ import {
   type ChangedWall,
   type ListedWall,
   type WallDraft,
-} from '../../domain/session/access/walls';
-import { err, ok, type Result } from '../../lib/result';
-import type { HttpRefusal } from '../access/admission';
-import type { HttpCall } from '../http/place';
-import { refuse, sendJson } from '../http/reply';
-import type { RouteDeps } from '../http/routes';
-import { parseJson } from '../state/json-file';
-import type { StoredWall } from './wall-file';
-import { sessionOfWall } from './wall-way';
+} from '#domain/session/access/walls.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { HttpRefusal } from '#service/access/admission.ts';
+import type { HttpCall } from '#service/http/place.ts';
+import { refuse, sendJson } from '#service/http/reply.ts';
+import type { RouteDeps } from '#service/http/routes.ts';
+import { parseJson } from '#service/state/json-file.ts';
+import type { StoredWall } from './wall-file.ts';
+import { sessionOfWall } from './wall-way.ts';
 
 type Change = Result<AuditedWallChange & { readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
 

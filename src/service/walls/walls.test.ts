@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { provisionedWall, wallCodeLifetime, wallLimits } from '../../domain/session/access/walls';
-import { Walls } from './walls';
+import { provisionedWall, wallCodeLifetime, wallLimits } from '#domain/session/access/walls.ts';
+import { Walls } from './walls.ts';
 
 let stateFolder: string;
 let now: number;

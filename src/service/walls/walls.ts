@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import type { DurationMs } from '../../domain/base/time';
-import { provisionedWall, wallCodeLifetime, wallLimits, type WallDraft } from '../../domain/session/access/walls';
-import { digest, newSecret } from '../access/secrets';
-import { causeOf } from '../state/files';
-import { readWalls, writeWalls, type StoredWall } from './wall-file';
+import type { DurationMs } from '#domain/base/time.ts';
+import { provisionedWall, wallCodeLifetime, wallLimits, type WallDraft } from '#domain/session/access/walls.ts';
+import { digest, newSecret } from '#service/access/secrets.ts';
+import { causeOf } from '#service/state/files.ts';
+import { readWalls, writeWalls, type StoredWall } from './wall-file.ts';
 
 /** Contacts come every second, so they are saved only this often, and at a stop (ms). */
 const saveEvery: DurationMs = 5 * 60_000;

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { consumerPlace } from '../../domain/base/ids';
-import type { FindingSubject } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { reportSchema } from './message';
-import { clusterUnreachable } from './reports';
-import { toldById, toldSchema } from './told';
+import { consumerPlace } from '#domain/base/ids.ts';
+import type { FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { reportSchema } from './message.ts';
+import { clusterUnreachable } from './reports.ts';
+import { toldById, toldSchema } from './told.ts';
 
 const storedSchema = v.object({
   /** The incident's own id. Its `since` is not compared, because the rules forget that when the service restarts. */

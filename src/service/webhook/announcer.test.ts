@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Triage } from '../../domain/cluster/diagnosis/incident';
-import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
-import { AnnouncingService as Service } from '../../testing/announcing-service';
-import { aCluster, at, type TestCluster } from '../../testing/builders';
-import { noSessionFor } from './announcer';
-import { findAgainWithin } from './told';
-import { stopGrace } from './urgency';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Triage } from '#domain/cluster/diagnosis/incident.ts';
+import type { WebhookLevel } from '#domain/session/installation/webhook-status.ts';
+import { AnnouncingService as Service } from '#testing/announcing-service.ts';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { noSessionFor } from './announcer.ts';
+import { findAgainWithin } from './told.ts';
+import { stopGrace } from './urgency.ts';
 
 const replicated = aCluster().withServers('n1', 'n2', 'n3').withStream('THREE', ['n1', 'n2', 'n3']);
 const withSingle = replicated.withStream('ONE', ['n3']);

@@ -1,17 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { temporaryFolder } from '../../testing/state-folder';
-import { startReceiver } from '../../testing/webhook-receiver';
-import { noSessionFor } from './announcer';
-import { formatMessage } from './formats';
-import { messageOf } from './message';
-import { post, responseTimeout } from './post';
-import { Reports } from './reports';
-import { readWebhookSetup } from './setup';
-import { readWebhookState, Webhook } from './webhook';
+import { localMs } from '#domain/base/time.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { noSessionFor } from './announcer.ts';
+import { formatMessage } from './formats.ts';
+import { messageOf } from './message.ts';
+import { post, responseTimeout } from './post.ts';
+import { Reports } from './reports.ts';
+import { readWebhookSetup } from './setup.ts';
+import { readWebhookState, Webhook } from './webhook.ts';
 
 const now = localMs(1_700_000_000_000);
 const origin = { url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' };

@@ -1,15 +1,15 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { isLasting } from '../../domain/cluster/diagnosis/lasting';
-import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { isInService } from '../../domain/cluster/model/presence';
-import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
-import { isAboutConnection, isSame, partsOf, type Announcement } from './announcement';
-import { isoTime, messageOf, type WebhookMessage } from './message';
-import type { OpenFindings } from './open-findings';
-import { findAgainWithin, Recoveries } from './told';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { isLasting } from '#domain/cluster/diagnosis/lasting.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import { isAboutConnection, isSame, partsOf, type Announcement } from './announcement.ts';
+import { isoTime, messageOf, type WebhookMessage } from './message.ts';
+import type { OpenFindings } from './open-findings.ts';
+import { findAgainWithin, Recoveries } from './told.ts';
 
 /** A finding has cleared once three checks of a slow rule have not found it (ms). */
 const clearTime: DurationMs = 30_000;

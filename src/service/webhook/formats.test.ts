@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { at } from '../../testing/builders';
-import { formatMessage, webhookFormats } from './formats';
-import { messageOf } from './message';
-import { Reports } from './reports';
+import { at } from '#testing/builders.ts';
+import { formatMessage, webhookFormats } from './formats.ts';
+import { messageOf } from './message.ts';
+import { Reports } from './reports.ts';
 
 function bodies(label: string | null): readonly string[] {
   const reports = new Reports({ url: () => 'http://console.test', tag: { id: 'eu', label }, targetName: 'sys' });

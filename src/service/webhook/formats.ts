@@ -1,7 +1,7 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { labelledName } from '../../domain/session/installation/served-clusters';
-import { isoTime, type WebhookMessage } from './message';
-import { lostServerCodes } from './urgency';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { labelledName } from '#domain/session/installation/served-clusters.ts';
+import { isoTime, type WebhookMessage } from './message.ts';
+import { lostServerCodes } from './urgency.ts';
 
 export const webhookFormats = ['json', 'alertmanager', 'slack'] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
-import type { Finding, FindingSubject } from '../../domain/cluster/diagnosis/finding';
-import { serverSubject } from '../../domain/cluster/diagnosis/subjects';
-import { workRules } from '../../domain/cluster/diagnosis/work/rules';
-import { AnnouncingService } from '../../testing/announcing-service';
-import { aCluster, at } from '../../testing/builders';
-import { work, worker } from '../../testing/work-states';
-import { formatMessage } from './formats';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { workRules } from '#domain/cluster/diagnosis/work/rules.ts';
+import { AnnouncingService } from '#testing/announcing-service.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { work, worker } from '#testing/work-states.ts';
+import { formatMessage } from './formats.ts';
 
 const minute = 60_000;
 

@@ -1,8 +1,8 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Announcement } from './announcement';
-import type { Addition, Untold } from './untold';
-import { gatherFor } from './urgency';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Announcement } from './announcement.ts';
+import type { Addition, Untold } from './untold.ts';
+import { gatherFor } from './urgency.ts';
 
 /** The time between additions of one code grows with each that is open, so that a growing group is no flood (ms). */
 const spacing = { each: 60_000, longest: 900_000 } as const satisfies Record<string, DurationMs>;

@@ -1,7 +1,7 @@
-import type { Diagnosis } from '../../domain/cluster/diagnosis/diagnosis';
-import type { Finding, FindingSubject } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { subjectKey } from '../../domain/cluster/diagnosis/subjects';
+import type { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { subjectKey } from '#domain/cluster/diagnosis/subjects.ts';
 
 /** Findings with the same id or the same code are about the same kind of trouble: either may change while it lasts. */
 export interface TroubleKind {

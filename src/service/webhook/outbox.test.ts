@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
-import { at } from '../../testing/builders';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { messageOf, type WebhookMessage } from './message';
-import { maxWaiting, Outbox } from './outbox';
-import type { FailedPost } from './post';
-import { Reports } from './reports';
+import { at } from '#testing/builders.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { messageOf, type WebhookMessage } from './message.ts';
+import { maxWaiting, Outbox } from './outbox.ts';
+import type { FailedPost } from './post.ts';
+import { Reports } from './reports.ts';
 
 const origin = { url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' };
 const report = new Reports(origin).noSession(at(0), null);

@@ -1,10 +1,10 @@
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { Delivery, DeliveryFailure } from '../../domain/session/installation/webhook-status';
-import { withTimeout } from '../../lib/waiting';
-import type { WebhookMessage } from './message';
-import type { FailedPost } from './post';
-import { isRejection, pauseAfter, Rejections } from './rejections';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Delivery, DeliveryFailure } from '#domain/session/installation/webhook-status.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import type { WebhookMessage } from './message.ts';
+import type { FailedPost } from './post.ts';
+import { isRejection, pauseAfter, Rejections } from './rejections.ts';
 
 export const maxWaiting = 200;
 /** How long a message waits for the disk (ms). */

@@ -1,9 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
-import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
-import { outboundRequest } from '../http/outbound';
-import { errorCode } from '../state/files';
+import type { Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { DeliveryFailure } from '#domain/session/installation/webhook-status.ts';
+import { outboundRequest } from '#service/http/outbound.ts';
+import { errorCode } from '#service/state/files.ts';
 
 /** Until the status of the response (ms). */
 export const responseTimeout: DurationMs = 10_000;

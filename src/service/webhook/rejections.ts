@@ -1,6 +1,6 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
-import type { WebhookMessage } from './message';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { DeliveryFailure } from '#domain/session/installation/webhook-status.ts';
+import type { WebhookMessage } from './message.ts';
 
 /** The pause after a failure doubles from the first to the longest (ms). */
 const pause = { first: 1000, longest: 60_000 } as const satisfies Record<string, DurationMs>;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { at } from '../../testing/builders';
-import { messageOf } from './message';
-import { endsAfter, repeatsOf } from './repeats';
-import { Reports } from './reports';
+import { at } from '#testing/builders.ts';
+import { messageOf } from './message.ts';
+import { endsAfter, repeatsOf } from './repeats.ts';
+import { Reports } from './reports.ts';
 
 it('repeats an end five times', () => {
   const origin = { url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' };

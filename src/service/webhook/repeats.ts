@@ -4,9 +4,9 @@
  * https://github.com/prometheus/alertmanager/blob/v0.34.0/docs/alerts_api.md#expectations-from-clients
  */
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import type { Announcement } from './announcement';
-import { messageOf, messageSchema, type WebhookMessage } from './message';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Announcement } from './announcement.ts';
+import { messageOf, messageSchema, type WebhookMessage } from './message.ts';
 
 export const repeatEvery: DurationMs = 60_000;
 /** Counted, not timed, so that an outage of either side does not use them up. */

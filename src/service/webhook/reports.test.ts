@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { Reports } from './reports';
+import { localMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { Reports } from './reports.ts';
 
 const at = localMs(1_000_000);
 const cluster = { key: 'C1', name: 'C1' };

@@ -1,15 +1,15 @@
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { LocalMs } from '../../domain/base/time';
-import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterTag } from '../../domain/session/installation/served-clusters';
-import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
-import { describeDeliveryFailure } from '../../text/delivery-failure';
-import { englishTranslator } from '../../text/english';
-import { describeFinding, subjectText } from '../../text/findings/finding-text';
-import { paths } from '../../text/paths';
-import type { StartFailure } from '../failure';
-import { isoTime, type Report } from './message';
-import type { Addition } from './untold';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { ClusterTag } from '#domain/session/installation/served-clusters.ts';
+import type { DeliveryFailure } from '#domain/session/installation/webhook-status.ts';
+import { describeDeliveryFailure } from '#text/delivery-failure.ts';
+import { englishTranslator } from '#text/english.ts';
+import { describeFinding, subjectText } from '#text/findings/finding-text.ts';
+import { paths } from '#text/paths.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { isoTime, type Report } from './message.ts';
+import type { Addition } from './untold.ts';
 
 const maxFindings = 20;
 

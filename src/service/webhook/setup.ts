@@ -1,12 +1,12 @@
 import { validateHeaderValue } from 'node:http';
-import { webhookLevels, type WebhookLevel } from '../../domain/session/installation/webhook-status';
-import { err, ok, type Result } from '../../lib/result';
-import type { ServiceFlags } from '../command-line';
-import type { StartFailure } from '../failure';
-import { httpUrl, proxyFor } from '../http/outbound';
-import { readSecret } from '../read-secret';
-import { webhookFormats, type WebhookFormat } from './formats';
-import type { Endpoint } from './post';
+import { webhookLevels, type WebhookLevel } from '#domain/session/installation/webhook-status.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import type { StartFailure } from '#service/failure.ts';
+import { httpUrl, proxyFor } from '#service/http/outbound.ts';
+import { readSecret } from '#service/read-secret.ts';
+import { webhookFormats, type WebhookFormat } from './formats.ts';
+import type { Endpoint } from './post.ts';
 
 export interface WebhookSetup {
   /** Reads the files again, so that their secrets can be rotated. */

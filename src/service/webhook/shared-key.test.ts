@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { AnnouncingService } from '../../testing/announcing-service';
-import { aCluster, at } from '../../testing/builders';
-import type { Announcement } from './announcement';
-import { formatMessage } from './formats';
-import { messageOf, type WebhookMessage } from './message';
-import { repeatsOf } from './repeats';
-import { sharedKey } from './shared-key';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { AnnouncingService } from '#testing/announcing-service.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import type { Announcement } from './announcement.ts';
+import { formatMessage } from './formats.ts';
+import { messageOf, type WebhookMessage } from './message.ts';
+import { repeatsOf } from './repeats.ts';
+import { sharedKey } from './shared-key.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const reportOf = (server: string, after: number) =>

@@ -1,6 +1,6 @@
-import type { ClusterModel, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { digest } from '../access/secrets';
-import type { Announcement } from './announcement';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { digest } from '#service/access/secrets.ts';
+import type { Announcement } from './announcement.ts';
 
 /**
  * Names an incident by what every instance sees of it, and so by no time. Clusters often have the same name and the same

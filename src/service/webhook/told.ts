@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { severities, type Finding } from '../../domain/cluster/diagnosis/finding';
-import type { OpenFindings } from './open-findings';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { severities, type Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { OpenFindings } from './open-findings.ts';
 
 /** How long the rules get to find an incident again: one about a missing server or connection, and any other (ms). */
 export const findAgainWithin = { presence: 30_000, other: 1_200_000 } as const satisfies Record<string, DurationMs>;

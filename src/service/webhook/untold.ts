@@ -1,7 +1,7 @@
-import { compareSeverity, type Finding, type FindingSubject } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { isSameKind, type OpenFindings } from './open-findings';
-import type { Told } from './told';
+import { compareSeverity, type Finding, type FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { isSameKind, type OpenFindings } from './open-findings.ts';
+import type { Told } from './told.ts';
 
 /** A finding with the subjects that no message has told of, at least not as this severe. */
 export interface Untold {

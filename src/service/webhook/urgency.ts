@@ -1,9 +1,9 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
-import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { isProblem, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { WebhookLevel } from '#domain/session/installation/webhook-status.ts';
 
 /** Consequences are raised a poll or two after their cause, and belong in the first message (ms). */
 export const gatherFor: DurationMs = 6000;

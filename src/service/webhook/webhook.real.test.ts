@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { createCommands } from '../../commands/create-commands';
-import { operate } from '../../testing/engine/operate';
-import { temporaryFolder } from '../../testing/state-folder';
-import { startReceiver } from '../../testing/webhook-receiver';
-import { readSetup } from '../read-setup';
-import { startService } from '../start-service';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { readSetup } from '#service/read-setup.ts';
+import { startService } from '#service/start-service.ts';
 
 const line = '2.15';
 const patient = { timeout: 60_000, interval: 200 };

@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ok } from '../../lib/result';
-import { fakeClock } from '../../testing/fakes/fake-clock';
-import { temporaryFolder } from '../../testing/state-folder';
-import { startReceiver } from '../../testing/webhook-receiver';
-import { replacementsDone, unfinishedSuffix } from '../state/put-file';
-import { noSessionFor } from './announcer';
-import type { WebhookFormat } from './formats';
-import { readWebhookState, Webhook } from './webhook';
+import { ok } from '#lib/result.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { startReceiver } from '#testing/webhook-receiver.ts';
+import { replacementsDone, unfinishedSuffix } from '#service/state/put-file.ts';
+import { noSessionFor } from './announcer.ts';
+import type { WebhookFormat } from './formats.ts';
+import { readWebhookState, Webhook } from './webhook.ts';
 
 /** Resolves when it has reported that there is no session. */
 async function aFiringWebhook(format: WebhookFormat, stateFolder = temporaryFolder()) {

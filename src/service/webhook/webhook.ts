@@ -1,27 +1,27 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { Cancel, Clock } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
+import type { Cancel, Clock } from '#domain/base/clock.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import {
   deliverySchema,
   type DeliveryFailure,
   type WebhookStatus,
-} from '../../domain/session/installation/webhook-status';
-import { withTimeout } from '../../lib/waiting';
-import { errorCode } from '../state/files';
-import { readJsonFile } from '../state/json-file';
-import { replaceFile } from '../state/replace-file';
-import type { Terminal } from '../terminal';
-import { announcementSchema } from './announcement';
-import { Announcer, type Situation } from './announcer';
-import { formatMessage } from './formats';
-import { messageOf, messageSchema, type WebhookMessage } from './message';
-import { maxWaiting, Outbox } from './outbox';
-import { post, type FailedPost } from './post';
-import { endsAfter, recentEndSchema, repeatEvery, repeatsOf, type RecentEnd } from './repeats';
-import { Reports, type ReportOrigin } from './reports';
-import type { WebhookSetup } from './setup';
+} from '#domain/session/installation/webhook-status.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import { errorCode } from '#service/state/files.ts';
+import { readJsonFile } from '#service/state/json-file.ts';
+import { replaceFile } from '#service/state/replace-file.ts';
+import type { Terminal } from '#service/terminal.ts';
+import { announcementSchema } from './announcement.ts';
+import { Announcer, type Situation } from './announcer.ts';
+import { formatMessage } from './formats.ts';
+import { messageOf, messageSchema, type WebhookMessage } from './message.ts';
+import { maxWaiting, Outbox } from './outbox.ts';
+import { post, type FailedPost } from './post.ts';
+import { endsAfter, recentEndSchema, repeatEvery, repeatsOf, type RecentEnd } from './repeats.ts';
+import { Reports, type ReportOrigin } from './reports.ts';
+import type { WebhookSetup } from './setup.ts';
 
 const lookEvery: DurationMs = 1000;
 /** How long a stop waits for a response. A message without one is sent again after the next start (ms). */

@@ -1,7 +1,7 @@
-import type { AccountId } from '../../domain/base/ids';
-import { paths } from '../../text/paths';
-import { useTenant } from '../sign-in/use-tenant';
-import { useClusterKey } from '../use-page-search';
+import type { AccountId } from '#domain/base/ids.ts';
+import { paths } from '#text/paths.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
 
 /** Where access to an account is set up. `null`: that is not up to a tenant. */
 export function useAccessHref(): (account: AccountId) => string | null {

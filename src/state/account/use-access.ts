@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import type { AccountAccessReport } from '../../contract/features/account-access';
-import { reachableAmong } from '../../domain/cluster/model/reachable';
-import type { AccountConnectionInfo } from '../../domain/session/access/account-route';
-import type { OpError } from '../../domain/session/access/errors';
-import type { AccountSignIn } from '../../domain/session/access/identity';
-import { err, type Result } from '../../lib/result';
-import { confirmInterrupt } from '../actions/work-in-progress';
-import { useCluster } from '../cluster/use-rows';
-import { useEngine } from '../engine/engine-context';
-import { queries, useRequest } from '../engine/queries';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { AccountAccessReport } from '#contract/features/account-access.ts';
+import { reachableAmong } from '#domain/cluster/model/reachable.ts';
+import type { AccountConnectionInfo } from '#domain/session/access/account-route.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { AccountSignIn } from '#domain/session/access/identity.ts';
+import { err, type Result } from '#lib/result.ts';
+import { confirmInterrupt } from '#state/actions/work-in-progress.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { queries, useRequest } from '#state/engine/queries.ts';
 
 /** How each account's API is reached, refreshed every two seconds while shown. `null` until known. */
 export function useAccountAccess(): AccountAccessReport | null {

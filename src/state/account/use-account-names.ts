@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { useCluster } from '../cluster/use-rows';
+import { useCluster } from '#state/cluster/use-rows.ts';
 
 /** Resolves account names, since operator mode identifies accounts by public key. A key without a name stays. */
 export function useAccountNames(): (account: string) => string {

@@ -2,18 +2,18 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { StreamKey } from '../../domain/base/ids';
-import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../engine/engine-client';
-import { EngineProvider } from '../engine/engine-context';
-import { queries } from '../engine/queries';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import { queries } from '#state/engine/queries.ts';
 import {
   invalidateAccountQuery,
   transientRetryDelay,
   useAccountQuery,
   useAccountQueryWithLast,
-} from './use-account-query';
+} from './use-account-query.ts';
 
 const stream = 'S' as StreamKey;
 const unresponsive: AccountQueryFailure = { kind: 'silent' };

@@ -1,14 +1,14 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { OpError } from '../../domain/session/access/errors';
-import { err, ok, type Result } from '../../lib/result';
-import type { CallOptions } from '../engine/engine-client';
-import { useEngine } from '../engine/engine-context';
-import { asPoll, queries } from '../engine/queries';
-import { trust } from '../engine/trust';
+import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { CallOptions } from '#state/engine/engine-client.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { asPoll, queries } from '#state/engine/queries.ts';
+import { trust } from '#state/engine/trust.ts';
 
 /** A query's result or failure. An {@link OpError} has a `code`; a failure from the account has a `kind`. */
 export type AccountQueryResult<Name extends AccountQueryName> = Result<

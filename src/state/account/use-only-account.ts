@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { useSelected } from '../engine/use-topic';
+import { useSelected } from '#state/engine/use-topic.ts';
 
 /** The name of the account with JetStream, or `null` unless there is exactly one. */
 export function useOnlyAccount(): string | null {

@@ -1,10 +1,10 @@
-import { mayKeepFailures } from '../../contract/features/failures';
-import { runs } from '../../contract/command-rights';
-import { asks } from '../../contract/contract';
-import { mayStart } from '../../contract/job-rights';
-import type { ConsumerName, StreamAddress } from '../../domain/base/ids';
-import type { Need } from '../../domain/session/access/grants';
-import { paths } from '../../text/paths';
+import { mayKeepFailures } from '#contract/features/failures.ts';
+import { runs } from '#contract/command-rights.ts';
+import { asks } from '#contract/contract.ts';
+import { mayStart } from '#contract/job-rights.ts';
+import type { ConsumerName, StreamAddress } from '#domain/base/ids.ts';
+import type { Need } from '#domain/session/access/grants.ts';
+import { paths } from '#text/paths.ts';
 
 /* The actions of a stream and of a consumer, in the order of their menus. Data only, so any document may load it. */
 

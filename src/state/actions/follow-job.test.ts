@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { JobUpdate } from '../../domain/account/client-queries';
-import { err, ok } from '../../lib/result';
-import type { RunAccountQuery } from '../account/use-account-query';
-import { followJob, type JobView } from './follow-job';
+import type { JobUpdate } from '#domain/account/client-queries.ts';
+import { err, ok } from '#lib/result.ts';
+import type { RunAccountQuery } from '#state/account/use-account-query.ts';
+import { followJob, type JobView } from './follow-job.ts';
 
 const order = { kind: 'download', args: { stream: 'S', name: 'x' } } as never;
 const report = (bytes: number) =>

@@ -1,7 +1,7 @@
-import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/client-queries';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { OpError } from '../../domain/session/access/errors';
-import type { RunAccountQuery } from '../account/use-account-query';
+import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '#domain/account/client-queries.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { RunAccountQuery } from '#state/account/use-account-query.ts';
 
 /** A job's state, as a screen shows it. */
 export type JobView<Report extends JobReport = JobReport> =

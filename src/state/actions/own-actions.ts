@@ -1,6 +1,6 @@
-import type { Command, Outcome } from '../../domain/actions/commands/command';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
 
 /** Called as an action starts. */
 export type ActionWatcher = (command: Command, ending: Promise<Result<Pick<Outcome, 'kind'>, OpError>>) => void;

@@ -1,12 +1,12 @@
 import { keepPreviousData, type QueryFunctionContext } from '@tanstack/react-query';
-import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
-import { isTransientRefusal } from '../../domain/actions/commands/refusal';
-import type { DurationMs } from '../../domain/base/time';
-import type { OpError } from '../../domain/session/access/errors';
-import { ok, type Result } from '../../lib/result';
-import { useEngine } from '../engine/engine-context';
-import { asPoll, queries, useRequest } from '../engine/queries';
-import { announceAction } from './own-actions';
+import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal } from '#domain/actions/commands/refusal.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { asPoll, queries, useRequest } from '#state/engine/queries.ts';
+import { announceAction } from './own-actions.ts';
 
 /**
  * A command's plan, refreshed every two seconds while shown, so its effect reflects live data and a temporarily refused

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { EvacuationCluster, EvacuationRefusal } from '../../domain/actions/evacuation/evacuation';
-import { useCluster, useServers } from '../cluster/use-rows';
-import { useStreams } from '../cluster/use-streams';
+import type { EvacuationCluster, EvacuationRefusal } from '#domain/actions/evacuation/evacuation.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
 
 /** The cluster data that an evacuation is planned from, as this page sees it. `null` until the first model. */
 export function useEvacuationCluster(): EvacuationCluster | null {

@@ -1,11 +1,11 @@
 import { keepPreviousData } from '@tanstack/react-query';
-import type { DurationMs } from '../../domain/base/time';
-import type { OpError } from '../../domain/session/access/errors';
-import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
-import type { Result } from '../../lib/result';
-import { useEngine } from '../engine/engine-context';
-import { queries, useRequest } from '../engine/queries';
-import { useSelected } from '../engine/use-topic';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '#domain/streaming/move/move.ts';
+import type { Result } from '#lib/result.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { queries, useRequest } from '#state/engine/queries.ts';
+import { useSelected } from '#state/engine/use-topic.ts';
 
 /** A plan lists every channel and every stream of the account. */
 const planEvery: DurationMs = 5000;

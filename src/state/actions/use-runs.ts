@@ -1,7 +1,7 @@
-import type { Run, RunControl } from '../../domain/runs/run';
-import type { EngineClient } from '../engine/engine-client';
-import { useRows } from '../engine/use-topic';
-import { useMay } from '../sign-in/use-person';
+import type { Run, RunControl } from '#domain/runs/run.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
 
 /** All long-running work that this page may see, oldest first. */
 export function useRuns(): readonly Run[] {

@@ -1,13 +1,13 @@
 import { useRef, useState } from 'react';
-import type { Ops } from '../../contract/contract';
-import type { SequenceStepState } from '../../domain/actions/steps/run-steps';
-import type { Outcome } from '../../domain/actions/commands/command';
-import { phaseOfRun, type RunControl } from '../../domain/runs/run';
-import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../engine/engine-client';
-import { useEngine } from '../engine/engine-context';
-import { useStaleness } from '../engine/use-engine-state';
-import { announceAction } from './own-actions';
+import type { Ops } from '#contract/contract.ts';
+import type { SequenceStepState } from '#domain/actions/steps/run-steps.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import { phaseOfRun, type RunControl } from '#domain/runs/run.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { announceAction } from './own-actions.ts';
 
 export interface SequenceProgress {
   readonly states: readonly SequenceStepState[];

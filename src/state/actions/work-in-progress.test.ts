@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { accountId } from '../../domain/base/ids';
-import { beginWork, confirmInterrupt, leaveFor, workInProgress, type WorkInProgress } from './work-in-progress';
+import { accountId } from '#domain/base/ids.ts';
+import { beginWork, confirmInterrupt, leaveFor, workInProgress, type WorkInProgress } from './work-in-progress.ts';
 
 const app = accountId('APP');
 const restore: WorkInProgress = { kind: 'restore', name: 'ORDERS', account: app };

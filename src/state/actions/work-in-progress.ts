@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { AccountId } from '../../domain/base/ids';
+import type { AccountId } from '#domain/base/ids.ts';
 
 /** Work that is interrupted if the page, its session or the connection it uses ends. */
 export interface WorkInProgress {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { KeyRow } from '../../domain/buckets/buckets';
-import { serverMs } from '../../domain/base/time';
-import { KeyBatcher, type KnownKeys } from './key-batcher';
+import type { KeyRow } from '#domain/buckets/buckets.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { KeyBatcher, type KnownKeys } from './key-batcher.ts';
 
 const row = (key: string, revision = 1): KeyRow => ({ key, revision, operation: 'put', at: serverMs(0), size: 1 });
 const report = (changed: readonly KeyRow[], complete = true) =>

@@ -1,5 +1,5 @@
-import type { KeyRow, KeysReport } from '../../domain/buckets/buckets';
-import { mergeKeys } from '../../domain/buckets/key-list';
+import type { KeyRow, KeysReport } from '#domain/buckets/buckets.ts';
+import { mergeKeys } from '#domain/buckets/key-list.ts';
 
 export interface KnownKeys {
   readonly rows: readonly KeyRow[];

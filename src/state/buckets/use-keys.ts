@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { KeyRow } from '../../domain/buckets/buckets';
-import type { StreamKey } from '../../domain/base/ids';
-import { followJob, type JobView } from '../actions/follow-job';
-import { KeyBatcher } from './key-batcher';
-import { useRunAccountQuery } from '../account/use-account-query';
+import type { KeyRow } from '#domain/buckets/buckets.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { followJob, type JobView } from '#state/actions/follow-job.ts';
+import { KeyBatcher } from './key-batcher.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 
 export interface KeyList {
   /** Existing and deleted keys, sorted by name. */

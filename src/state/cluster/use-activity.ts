@@ -1,5 +1,5 @@
-import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
-import { useRows } from '../engine/use-topic';
+import type { AdvisoryCoverage } from '#domain/actions/audit/advisory-coverage.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 
 const toUnknown = ({ account }: AdvisoryCoverage): AdvisoryCoverage => ({ account, state: 'unknown' });
 

@@ -1,7 +1,7 @@
-import type { StreamKey } from '../../domain/base/ids';
-import { toStaleCopy } from '../../domain/cluster/balance/copies/copy-balance';
-import { oncePer } from '../../lib/once-per';
-import { useRows } from '../engine/use-topic';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { toStaleCopy } from '#domain/cluster/balance/copies/copy-balance.ts';
+import { oncePer } from '#lib/once-per.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 
 const toStale = oncePer(toStaleCopy);
 

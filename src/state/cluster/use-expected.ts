@@ -1,9 +1,9 @@
-import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
-import type { ExpectedAsset } from '../../domain/actions/expected/rows';
-import { useEngine } from '../engine/engine-context';
-import type { TopicListing } from '../engine/row-store';
-import { useStaleness } from '../engine/use-engine-state';
-import { useRows } from '../engine/use-topic';
+import type { EditRefusal, ListEdit } from '#domain/actions/expected/edit.ts';
+import type { ExpectedAsset } from '#domain/actions/expected/rows.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 
 /** `isStale`: the rows are as of the last check, because the connection or the engine is lost. */
 export function useExpectedAssets(): TopicListing<ExpectedAsset> & { readonly isStale: boolean } {

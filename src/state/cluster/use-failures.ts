@@ -1,13 +1,13 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { DurationMs } from '../../domain/base/time';
-import type { FailureListing, FailureQuery, FailurePreview } from '../../domain/failures/listing';
-import type { TrackedRef, TrackedMessage } from '../../domain/failures/tracked-message';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
-import { useEngine } from '../engine/engine-context';
-import { asPoll, queries } from '../engine/queries';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { FailureListing, FailureQuery, FailurePreview } from '#domain/failures/listing.ts';
+import type { TrackedRef, TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { asPoll, queries } from '#state/engine/queries.ts';
 
 /** Between two requests for a list, and while the contents of its messages are still being read (ms). */
 const period = { listed: 2000, reading: 200 } as const;

@@ -1,8 +1,8 @@
-import type { AccountId } from '../../domain/base/ids';
-import { inContext } from '../../domain/base/shell';
-import { useAccountNames } from '../account/use-account-names';
-import { useClusterLabel } from '../service/served-cluster';
-import { useStoreKey } from './use-rows';
+import type { AccountId } from '#domain/base/ids.ts';
+import { inContext } from '#domain/base/shell.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useClusterLabel } from '#state/service/served-cluster.ts';
+import { useStoreKey } from './use-rows.ts';
 
 /** Makes a `nats` command fit to be copied. `account`: whose user must run it. `null`: the system account's. */
 export type InContext = (command: string, account: AccountId | null) => string;

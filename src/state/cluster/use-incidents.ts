@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { withoutAccount } from '../../domain/cluster/diagnosis/without-account';
-import { useOnlyAccount } from '../account/use-only-account';
-import type { TopicListing } from '../engine/row-store';
-import { useRows } from '../engine/use-topic';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { withoutAccount } from '#domain/cluster/diagnosis/without-account.ts';
+import { useOnlyAccount } from '#state/account/use-only-account.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 
 /** Unordered. They are only current while the cluster's `link` is live. */
 export function useIncidents(): TopicListing<Incident> {

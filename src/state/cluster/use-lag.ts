@@ -1,11 +1,11 @@
-import type { StreamKey } from '../../domain/base/ids';
-import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
-import { toStaleServerLag, type ServerLag } from '../../domain/cluster/lag/server-lag';
-import { toStaleLagBoard } from '../../domain/cluster/lag/stale-lag-board';
-import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import { toStaleRaftLog } from '../../domain/cluster/raft-log/stale-raft-log';
-import type { TopicListing } from '../engine/row-store';
-import { useRow, useRows } from '../engine/use-topic';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LagBoard, LagSeries } from '#domain/cluster/lag/lag-model.ts';
+import { toStaleServerLag, type ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import { toStaleLagBoard } from '#domain/cluster/lag/stale-lag-board.ts';
+import type { RaftLog } from '#domain/cluster/raft-log/raft-log.ts';
+import { toStaleRaftLog } from '#domain/cluster/raft-log/stale-raft-log.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useRow, useRows } from '#state/engine/use-topic.ts';
 
 /**
  * The Raft log positions of a stream's replicas, which the engine polls while this is mounted. `null`: not known yet.

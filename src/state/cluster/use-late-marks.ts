@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import type { TopicListing } from '../engine/row-store';
-import { useSelected } from '../engine/use-topic';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useSelected } from '#state/engine/use-topic.ts';
 
 /** A row of the consumer list names only its leader. */
 type Replicated = Pick<StreamModel, 'mark' | 'replicas'> | Pick<ConsumerRow, 'mark' | 'leader'>;

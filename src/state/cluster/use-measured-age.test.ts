@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import type { RoundModel } from '../../domain/cluster/model/cluster-model';
-import { AgeMeter } from './use-measured-age';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { AgeMeter } from './use-measured-age.ts';
 
 const hour = 3_600_000;
 const poll = (endedAt: number, answered = [serverName('n1')]) => ({ endedAt, answered }) as unknown as RoundModel;

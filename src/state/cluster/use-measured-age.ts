@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { useEngine } from '../engine/engine-context';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
 
 export interface MeasuredAge {
   /** When a server last responded, by the engine's clock. */

@@ -1,5 +1,5 @@
-import type { MutedServer } from '../../domain/cluster/diagnosis/incident';
-import { useCluster } from './use-rows';
+import type { MutedServer } from '#domain/cluster/diagnosis/incident.ts';
+import { useCluster } from './use-rows.ts';
 
 const none: readonly MutedServer[] = [];
 

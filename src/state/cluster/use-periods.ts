@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import type { LocalMs } from '../../domain/base/time';
-import type { PastIncident } from '../../domain/cluster/diagnosis/finding-record';
-import { findingWithoutAccount } from '../../domain/cluster/diagnosis/without-account';
-import { toStaleIncident } from '../../domain/cluster/incidents/incident';
-import { toStaleLeaderHistory, type LeaderHistory } from '../../domain/cluster/meta/leader-history';
-import type { TopicFilter } from '../../engine/protocol';
-import { useOnlyAccount } from '../account/use-only-account';
-import type { TopicListing } from '../engine/row-store';
-import { useStaleness } from '../engine/use-engine-state';
-import { useRows, useSelected } from '../engine/use-topic';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PastIncident } from '#domain/cluster/diagnosis/finding-record.ts';
+import { findingWithoutAccount } from '#domain/cluster/diagnosis/without-account.ts';
+import { toStaleIncident } from '#domain/cluster/incidents/incident.ts';
+import { toStaleLeaderHistory, type LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
+import type { TopicFilter } from '#engine/protocol.ts';
+import { useOnlyAccount } from '#state/account/use-only-account.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useRows, useSelected } from '#state/engine/use-topic.ts';
 
 /** For rows that describe a period: while the engine is lost, whatever is open was last seen at the time of the last model. */
 function useUnseenIfEngineLost<Row>(

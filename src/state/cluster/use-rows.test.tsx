@@ -1,17 +1,17 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { TopicName } from '../../contract/contract';
-import { streamKey } from '../../domain/base/ids';
-import { protocolVersion, type FromEngine, type ToEngine } from '../../engine/protocol';
-import { aCluster, at } from '../../testing/builders';
-import { modelOf } from '../../testing/replay';
-import { EngineClient } from '../engine/engine-client';
-import { EngineProvider } from '../engine/engine-context';
-import type { EngineListener } from '../engine/engine-port';
-import { useLateMarks } from './use-late-marks';
-import { useIsRecognised, useStoreKey } from './use-rows';
-import { useStream, useStreams } from './use-streams';
+import type { TopicName } from '#contract/contract.ts';
+import { streamKey } from '#domain/base/ids.ts';
+import { protocolVersion, type FromEngine, type ToEngine } from '#engine/protocol.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { EngineProvider } from '#state/engine/engine-context.tsx';
+import type { EngineListener } from '#state/engine/engine-port.ts';
+import { useLateMarks } from './use-late-marks.ts';
+import { useIsRecognised, useStoreKey } from './use-rows.ts';
+import { useStream, useStreams } from './use-streams.ts';
 
 const key = (name: string) => streamKey('' as never, 'APP' as never, name as never);
 const row = (name: string, messages = 0) => ({ key: key(name), name, messages });

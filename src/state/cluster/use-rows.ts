@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { type ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { toStaleMeta, toStaleServer } from '../../domain/cluster/model/stale-model';
-import type { TopicListing } from '../engine/row-store';
-import { useRow, useRows, useSelected, useStaleIfEngineLost } from '../engine/use-topic';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { type ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { toStaleMeta, toStaleServer } from '#domain/cluster/model/stale-model.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useRow, useRows, useSelected, useStaleIfEngineLost } from '#state/engine/use-topic.ts';
 
 const toStaleCluster = (row: ClusterRow): ClusterRow => ({
   ...row,

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
-import type { DurationMs } from '../../domain/base/time';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
-import { confirmInterrupt } from '../actions/work-in-progress';
-import { useEngine } from '../engine/engine-context';
-import { asPoll, queries } from '../engine/queries';
-import { problemOf } from '../sign-in/use-connect';
-import { findStreaming } from '../stored/streaming-systems';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { StreamingSignIn, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { confirmInterrupt } from '#state/actions/work-in-progress.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { asPoll, queries } from '#state/engine/queries.ts';
+import { problemOf } from '#state/sign-in/use-connect.ts';
+import { findStreaming } from '#state/stored/streaming-systems.ts';
 
 const every: DurationMs = 500;
 const listEvery: DurationMs = 60_000;

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
-import type { ConsumerModel, MetaGroup, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { toStaleConsumer, toStaleStream } from '../../domain/cluster/model/stale-model';
-import { useEngine } from '../engine/engine-context';
-import type { TopicListing } from '../engine/row-store';
-import { useRows, useSelected, useStaleIfEngineLost, useStaleRows } from '../engine/use-topic';
-import { useLateMark, useLateMarks } from './use-late-marks';
-import { useCluster, useServers } from './use-rows';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { ConsumerModel, MetaGroup, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { toStaleConsumer, toStaleStream } from '#domain/cluster/model/stale-model.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useRows, useSelected, useStaleIfEngineLost, useStaleRows } from '#state/engine/use-topic.ts';
+import { useLateMark, useLateMarks } from './use-late-marks.ts';
+import { useCluster, useServers } from './use-rows.ts';
 
 interface KnownStreams extends TopicListing<StreamModel> {
   /** More are on their way, so a stream that is not listed may still exist. */

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { looksLikeSubject, routeOfSubject, type SubjectRoute } from '../../domain/config/stream/subject-route';
-import { useRequest } from '../engine/queries';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { looksLikeSubject, routeOfSubject, type SubjectRoute } from '#domain/config/stream/subject-route.ts';
+import { useRequest } from '#state/engine/queries.ts';
 
 const firstPeriod: DurationMs = 5000;
 const mappingsPeriod: DurationMs = 60_000;

@@ -1,14 +1,14 @@
 import { useCallback, useMemo, useState } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import { subjectKey } from '../../domain/cluster/diagnosis/subjects';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import type { HistoryQuery } from '../../domain/cluster/model/history-query';
-import { paths, withRange } from '../../text/paths';
-import { useRows } from '../engine/use-topic';
-import { useClusterKey } from '../use-page-search';
-import { useChosenRange, useTimeRange } from '../use-time-range';
-import { useIncidentHistory } from './use-periods';
-import { useTrend } from './use-trends';
+import type { AccountId } from '#domain/base/ids.ts';
+import { subjectKey } from '#domain/cluster/diagnosis/subjects.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { paths, withRange } from '#text/paths.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { useChosenRange, useTimeRange } from '#state/use-time-range.ts';
+import { useIncidentHistory } from './use-periods.ts';
+import { useTrend } from './use-trends.ts';
 
 /** Whose charts are shown. */
 export type ChartSubject =

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
-import type { StreamKey } from '../../domain/base/ids';
-import { toStaleConsumerRow, type ConsumerRow } from '../../domain/cluster/trends/consumer-row';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { toStaleConsumerRow, type ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
 import {
   toStaleRowTrend,
   toStaleTrend,
@@ -8,10 +8,10 @@ import {
   type TimeRange,
   type Trend,
   type TrendKind,
-} from '../../domain/cluster/trends/trend';
-import type { TopicListing } from '../engine/row-store';
-import { useRow, useRows, useStaleRows } from '../engine/use-topic';
-import { useLateMarks } from './use-late-marks';
+} from '#domain/cluster/trends/trend.ts';
+import type { TopicListing } from '#state/engine/row-store.ts';
+import { useRow, useRows, useStaleRows } from '#state/engine/use-topic.ts';
+import { useLateMarks } from './use-late-marks.ts';
 
 /** The history of one subject. `null`: nothing has been recorded yet. */
 export function useTrend(kind: TrendKind, id: string, range: TimeRange): Trend | null {

@@ -1,19 +1,14 @@
 import { skipToken, useQuery, type QueryKey } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { AccountList } from '../../domain/cluster/model/account-usage';
-import type { ClientList, ClientQuery } from '../../domain/cluster/model/client-list';
-import {
-  serverPollPeriod,
-  type Polled,
-  type PollFailure,
-  type ServerPoll,
-} from '../../domain/cluster/model/server-poll';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
-import type { CallOptions } from '../engine/engine-client';
-import { useEngine } from '../engine/engine-context';
-import { asPoll, queries } from '../engine/queries';
-import { useStaleness } from '../engine/use-engine-state';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import type { ClientList, ClientQuery } from '#domain/cluster/model/client-list.ts';
+import { serverPollPeriod, type Polled, type PollFailure, type ServerPoll } from '#domain/cluster/model/server-poll.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import type { CallOptions } from '#state/engine/engine-client.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { asPoll, queries } from '#state/engine/queries.ts';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
 
 const periodOf = (poll: ServerPoll | null | undefined) => poll?.period ?? serverPollPeriod;
 

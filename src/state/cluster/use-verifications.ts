@@ -1,7 +1,7 @@
-import type { StreamKey } from '../../domain/base/ids';
-import type { StreamVerification } from '../../domain/runs/verification';
-import { useRows } from '../engine/use-topic';
-import { useMay } from '../sign-in/use-person';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { StreamVerification } from '#domain/runs/verification.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
 
 /** One for each stream, in their order. Empty until they are known. */
 export function useVerifications(streams: readonly StreamKey[]): readonly StreamVerification[] {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DemoControl } from './demo-control';
+import { DemoControl } from './demo-control.ts';
 
 const state = { servers: [{ name: 'n1', state: 'running' }], newServer: 'n2', faults: [] };
 const fetched = vi.fn<typeof fetch>();

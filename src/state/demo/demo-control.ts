@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { createStore, useStore } from 'zustand';
-import { postToDemo } from './demo-post';
+import { postToDemo } from './demo-post.ts';
 
 const stateSchema = v.object({
   servers: v.array(v.object({ name: v.string(), state: v.picklist(['running', 'frozen', 'stopped']) })),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ClockOffset } from './clock-offset';
+import { ClockOffset } from './clock-offset.ts';
 
 /** The estimates after beats that are sent a second apart. Each is the engine's time less the browser's on arrival. */
 function estimates(differences: readonly number[]): readonly number[] {

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** Beats to compare. One a second arrives, so a clock that was corrected is followed within this many seconds. */
 const maxSamples = 10;

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import type { Identity } from '../../domain/session/access/identity';
-import { protocolVersion, type EngineStatus, type ToEngine } from '../../engine/protocol';
-import { EngineClient } from './engine-client';
-import type { EngineListener } from './engine-port';
+import { localMs } from '#domain/base/time.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import { protocolVersion, type EngineStatus, type ToEngine } from '#engine/protocol.ts';
+import { EngineClient } from './engine-client.ts';
+import type { EngineListener } from './engine-port.ts';
 
 const identity: Identity = {
   user: 'a',

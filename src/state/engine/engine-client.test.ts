@@ -1,15 +1,15 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { Identity } from '../../domain/session/access/identity';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
 import {
   protocolVersion,
   type EngineStatus,
   type FromEngine,
   type PatchMessage,
   type ToEngine,
-} from '../../engine/protocol';
-import { EngineClient } from './engine-client';
-import type { EngineListener, SpawnEngine } from './engine-port';
+} from '#engine/protocol.ts';
+import { EngineClient } from './engine-client.ts';
+import type { EngineListener, SpawnEngine } from './engine-port.ts';
 
 const until = <Value>(check: () => Value) => vi.waitFor(check, { timeout: 30_000 });
 

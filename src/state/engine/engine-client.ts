@@ -1,18 +1,18 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { OpName, Ops, TopicName } from '../../contract/contract';
-import type { SealedCredentials } from '../../contract/features/sign-in';
-import type { DurationMs } from '../../domain/base/time';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Person } from '../../domain/session/access/roles';
-import { protocolVersion, type EngineStatus, type FromEngine, type TopicFilter } from '../../engine/protocol';
-import { err, ok, type Result } from '../../lib/result';
-import { ClockOffset } from './clock-offset';
-import type { EngineHome } from './engine-home';
-import type { EngineHandle, SpawnEngine } from './engine-port';
-import { EngineWatchdog, type EngineHealth } from './engine-watchdog';
-import { PendingCalls } from './pending-calls';
-import type { RowStore } from './row-store';
-import { Watches } from './watches';
+import type { OpName, Ops, TopicName } from '#contract/contract.ts';
+import type { SealedCredentials } from '#contract/features/sign-in.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Person } from '#domain/session/access/roles.ts';
+import { protocolVersion, type EngineStatus, type FromEngine, type TopicFilter } from '#engine/protocol.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { ClockOffset } from './clock-offset.ts';
+import type { EngineHome } from './engine-home.ts';
+import type { EngineHandle, SpawnEngine } from './engine-port.ts';
+import { EngineWatchdog, type EngineHealth } from './engine-watchdog.ts';
+import { PendingCalls } from './pending-calls.ts';
+import type { RowStore } from './row-store.ts';
+import { Watches } from './watches.ts';
 
 export interface EngineState {
   readonly health: EngineHealth;

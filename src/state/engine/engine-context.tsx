@@ -1,6 +1,6 @@
 import { createContext, use, useEffect, type ReactNode } from 'react';
-import { invariant } from '../../lib/invariant';
-import type { EngineClient } from './engine-client';
+import { invariant } from '#lib/invariant.ts';
+import type { EngineClient } from './engine-client.ts';
 
 const EngineContext = createContext<EngineClient | null>(null);
 

@@ -1,4 +1,4 @@
-import type { FromEngine, ToEngine } from '../../engine/protocol';
+import type { FromEngine, ToEngine } from '#engine/protocol.ts';
 
 /** The page's handle on a running engine: a worker, a socket to the service, or one end of a channel in tests. */
 export interface EngineHandle {

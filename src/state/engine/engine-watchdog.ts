@@ -1,4 +1,4 @@
-import type { EngineHome } from './engine-home';
+import type { EngineHome } from './engine-home.ts';
 
 /**
  * The engine's health. `silent`: no message for 3 s, so everything shown is stale. `restarting`: a new worker or a new

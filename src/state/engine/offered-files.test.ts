@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { OfferedFiles } from './offered-files';
+import { OfferedFiles } from './offered-files.ts';
 
 it('a file is kept until the service releases it, and a later read is reported as failed', async () => {
   let files!: OfferedFiles;

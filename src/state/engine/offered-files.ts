@@ -1,6 +1,6 @@
-import type { FileReferences } from '../../engine/codec';
-import type { FileMessage, FileRange, UnreadableMessage } from '../../engine/protocol';
-import { askService } from '../service/service-request';
+import type { FileReferences } from '#engine/codec.ts';
+import type { FileMessage, FileRange, UnreadableMessage } from '#engine/protocol.ts';
+import { askService } from '#state/service/service-request.ts';
 
 /** The files that this page has mentioned on one socket. Each is kept until the service releases it. */
 export class OfferedFiles implements FileReferences {

@@ -1,6 +1,6 @@
-import type { OpError } from '../../domain/session/access/errors';
-import { err, type Result } from '../../lib/result';
-import { trust } from './trust';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { err, type Result } from '#lib/result.ts';
+import { trust } from './trust.ts';
 
 /** Calls that the engine has not responded to yet. */
 export class PendingCalls {

@@ -6,13 +6,13 @@ import {
   type UseQueryOptions,
   type QueryKey,
 } from '@tanstack/react-query';
-import type { OpName, Ops } from '../../contract/contract';
-import type { DurationMs } from '../../domain/base/time';
-import type { OpError } from '../../domain/session/access/errors';
-import { plainJson } from '../../lib/plain-json';
-import type { Result } from '../../lib/result';
-import type { CallOptions } from './engine-client';
-import { useEngine } from './engine-context';
+import type { OpName, Ops } from '#contract/contract.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import type { Result } from '#lib/result.ts';
+import type { CallOptions } from './engine-client.ts';
+import { useEngine } from './engine-context.tsx';
 
 /** For per-screen requests to the engine. Only the screens that make any pull in the library. */
 export const queries = new QueryClient({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { PatchMessage } from '../../engine/protocol';
-import { RowStore } from './row-store';
+import type { PatchMessage } from '#engine/protocol.ts';
+import { RowStore } from './row-store.ts';
 
 it('keeps the values of a long list, and holds those that neighbours have in common once', () => {
   const rows = Array.from({ length: 2000 }, (_, index) => ({

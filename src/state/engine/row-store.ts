@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { TopicName, Topics } from '../../contract/contract';
-import { deepEqual } from '../../domain/base/equality';
-import type { PatchMessage } from '../../engine/protocol';
-import { trust } from './trust';
+import type { TopicName, Topics } from '#contract/contract.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { PatchMessage } from '#engine/protocol.ts';
+import { trust } from './trust.ts';
 
 /** The known rows of a topic. Unchanged rows keep their identity. */
 export interface TopicListing<Row> {

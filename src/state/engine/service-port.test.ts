@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { cookieAccess } from '../sign-in/cookie-access';
-import { accessDenial } from '../sign-in/service-access';
-import { serviceSpawner } from './service-port';
+import { cookieAccess } from '#state/sign-in/cookie-access.ts';
+import { accessDenial } from '#state/sign-in/service-access.ts';
+import { serviceSpawner } from './service-port.ts';
 
 it('an open page passes the proxy again and again, and closes its socket only when it is refused', async () => {
   vi.useFakeTimers();

@@ -1,10 +1,10 @@
-import { Codec } from '../../engine/codec';
-import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../../engine/protocol';
-import { acceptCluster } from '../service/served-cluster';
-import { presentation } from '../service/service-request';
-import type { SpawnEngine } from './engine-port';
-import { OfferedFiles } from './offered-files';
-import { trust } from './trust';
+import { Codec } from '#engine/codec.ts';
+import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '#engine/protocol.ts';
+import { acceptCluster } from '#state/service/served-cluster.ts';
+import { presentation } from '#state/service/service-request.ts';
+import type { SpawnEngine } from './engine-port.ts';
+import { OfferedFiles } from './offered-files.ts';
+import { trust } from './trust.ts';
 
 /** Keeps a page admitted by the service, and finds out why it is not. */
 export interface ServiceAccess {

@@ -1,6 +1,6 @@
-import type { FromEngine } from '../../engine/protocol';
-import type { SpawnEngine } from './engine-port';
-import { workerUrl } from './worker-url';
+import type { FromEngine } from '#engine/protocol.ts';
+import type { SpawnEngine } from './engine-port.ts';
+import { workerUrl } from './worker-url.ts';
 
 /** Starts the engine in a worker. */
 export function workerSpawner(entry: string, name = 'conclave-engine'): SpawnEngine {

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
-import { isReadOnlyUser } from '../../domain/session/access/rights';
-import type { EngineStatus } from '../../engine/protocol';
-import type { EngineState } from './engine-client';
-import { useEngine } from './engine-context';
+import { isReadOnlyUser } from '#domain/session/access/rights.ts';
+import type { EngineStatus } from '#engine/protocol.ts';
+import type { EngineState } from './engine-client.ts';
+import { useEngine } from './engine-context.tsx';
 
 /** The connection status that the engine reports. `null` before its first message. */
 export function useStatus(): EngineStatus | null {

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { protocolVersion, type FromEngine } from '../../engine/protocol';
-import { EngineClient } from './engine-client';
-import { EngineProvider } from './engine-context';
-import type { EngineListener } from './engine-port';
-import { useLastResponseAt } from './use-last-response';
+import { protocolVersion, type FromEngine } from '#engine/protocol.ts';
+import { EngineClient } from './engine-client.ts';
+import { EngineProvider } from './engine-context.tsx';
+import type { EngineListener } from './engine-port.ts';
+import { useLastResponseAt } from './use-last-response.ts';
 
 function start() {
   let listener: EngineListener | undefined;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { LocalMs } from '../../domain/base/time';
-import { useCluster } from '../cluster/use-rows';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
 
 /**
  * When a server last responded, which gives the minimum age of the data. The model's own time does not, because it is

@@ -1,10 +1,10 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
-import type { TopicName, Topics } from '../../contract/contract';
-import type { TopicFilter } from '../../engine/protocol';
-import { useEngine } from './engine-context';
-import type { TopicListing } from './row-store';
-import { trust } from './trust';
-import { useStaleness } from './use-engine-state';
+import type { TopicName, Topics } from '#contract/contract.ts';
+import type { TopicFilter } from '#engine/protocol.ts';
+import { useEngine } from './engine-context.tsx';
+import type { TopicListing } from './row-store.ts';
+import { trust } from './trust.ts';
+import { useStaleness } from './use-engine-state.ts';
 
 const nothing = { rows: [], loaded: false } as const;
 const notWatched = () => undefined;

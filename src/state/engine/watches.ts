@@ -1,8 +1,8 @@
-import type { TopicName } from '../../contract/contract';
-import type { PatchMessage, TopicFilter } from '../../engine/protocol';
-import type { EngineHandle } from './engine-port';
-import { RowStore } from './row-store';
-import { trust } from './trust';
+import type { TopicName } from '#contract/contract.ts';
+import type { PatchMessage, TopicFilter } from '#engine/protocol.ts';
+import type { EngineHandle } from './engine-port.ts';
+import { RowStore } from './row-store.ts';
+import { trust } from './trust.ts';
 
 interface SharedWatch {
   readonly topic: TopicName;

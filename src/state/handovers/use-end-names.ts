@@ -1,6 +1,6 @@
-import { accountInKey } from '../../domain/base/ids';
-import type { StreamInCluster } from '../../domain/handovers/handover';
-import { useAccountNames } from '../account/use-account-names';
+import { accountInKey } from '#domain/base/ids.ts';
+import type { StreamInCluster } from '#domain/handovers/handover.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
 
 /** Gives the name of a stream's account. An account of another cluster is known by its id alone. */
 export function useEndAccounts(): (end: StreamInCluster) => string {

@@ -1,9 +1,9 @@
-import type { StreamKey } from '../../domain/base/ids';
-import { isOver } from '../../domain/handovers/course';
-import type { Handover } from '../../domain/handovers/handover';
-import { useEngine } from '../engine/engine-context';
-import { useRows } from '../engine/use-topic';
-import { useMay } from '../sign-in/use-person';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { isOver } from '#domain/handovers/course.ts';
+import type { Handover } from '#domain/handovers/handover.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
 
 /** The service's conversions and failovers that are unfinished or have ended lately. */
 export function useHandovers() {

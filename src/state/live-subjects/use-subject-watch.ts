@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
-import type { SubjectWatchArgs, SubjectWatchReport } from '../../domain/live-subjects/watch';
-import { emptyWatchList, withReport, type WatchList } from '../../domain/live-subjects/watch-list';
-import { useRunAccountQuery } from '../account/use-account-query';
-import { followJob, type JobHandle, type JobView } from '../actions/follow-job';
-import { trust } from '../engine/trust';
+import type { SubjectWatchArgs, SubjectWatchReport } from '#domain/live-subjects/watch.ts';
+import { emptyWatchList, withReport, type WatchList } from '#domain/live-subjects/watch-list.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import { followJob, type JobHandle, type JobView } from '#state/actions/follow-job.ts';
+import { trust } from '#state/engine/trust.ts';
 
 export interface SubjectWatchState {
   readonly args: SubjectWatchArgs;

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import { may } from '../../contract/contract';
-import { mayStart } from '../../contract/job-rights';
-import { isLiteral } from '../../domain/base/subjects';
-import { useFlows } from '../flows';
-import { useRights } from '../sign-in/use-person';
+import { may } from '#contract/contract.ts';
+import { mayStart } from '#contract/job-rights.ts';
+import { isLiteral } from '#domain/base/subjects.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useRights } from '#state/sign-in/use-person.ts';
 
 export const subjectTools = ['watch', 'request', 'trace'] as const;
 export type SubjectTool = (typeof subjectTools)[number];

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { blockingMessage, type BlockedRange } from '../../domain/messages/reading/blocking-message';
-import type { StreamKey } from '../../domain/base/ids';
-import { asPoll, queries } from '../engine/queries';
-import { useMay } from '../sign-in/use-person';
-import { useRunAccountQuery } from '../account/use-account-query';
+import { blockingMessage, type BlockedRange } from '#domain/messages/reading/blocking-message.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { asPoll, queries } from '#state/engine/queries.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 
 /** In ms. Each look reads whole messages. */
 const every = 15_000;

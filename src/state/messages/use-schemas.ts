@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { AccountId } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { AccountTypes } from '../../domain/messages/protobuf/read-protobuf';
-import { type ProtobufSchemas, noSchemas, type SchemasSaved } from '../../domain/messages/protobuf/schemas';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
-import { useEngine } from '../engine/engine-context';
-import { useRequest, queries } from '../engine/queries';
-import { useMay } from '../sign-in/use-person';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { AccountTypes } from '#domain/messages/protobuf/read-protobuf.ts';
+import { type ProtobufSchemas, noSchemas, type SchemasSaved } from '#domain/messages/protobuf/schemas.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Result } from '#lib/result.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useRequest, queries } from '#state/engine/queries.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
 
 /** A colleague's change shows when a body is next opened, if this long has passed (ms). */
 const freshFor: DurationMs = 30_000;
@@ -31,8 +31,7 @@ export function useSchemas(account: AccountId): AccountSchemas {
   const compiled = useQuery(
     {
       queryKey: ['protobufTypes', account, stored?.revision, descriptors.length],
-      queryFn: async () =>
-        new (await import('../../domain/messages/protobuf/protobuf-types')).ProtobufTypes(descriptors),
+      queryFn: async () => new (await import('#domain/messages/protobuf/protobuf-types.ts')).ProtobufTypes(descriptors),
       enabled: descriptors !== '',
       staleTime: Infinity,
     },

@@ -1,5 +1,5 @@
-import { randomId } from '../../lib/random-id';
-import { preferences } from '../../lib/storage';
+import { randomId } from '#lib/random-id.ts';
+import { preferences } from '#lib/storage.ts';
 
 const storedAs = 'conclave.browser-key';
 

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { labelledName, type ClusterTag } from '../../domain/session/installation/served-clusters';
-import { clusterPrefix } from '../cluster-path';
-import { useSelected } from '../engine/use-topic';
-import { moveWithInput } from '../stored/kept-input';
+import { labelledName, type ClusterTag } from '#domain/session/installation/served-clusters.ts';
+import { clusterPrefix } from '#state/cluster-path.ts';
+import { useSelected } from '#state/engine/use-topic.ts';
+import { moveWithInput } from '#state/stored/kept-input.ts';
 
 /** `null`: there is no service, or it has not said yet. */
 export const servedCluster = createStore<ClusterTag | null>(() => null);

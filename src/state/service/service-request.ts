@@ -1,6 +1,6 @@
-import { frameParameter, frameProtocol } from '../../domain/session/access/frame-tokens';
-import { browserKeyHeader, browserKeyProtocol } from '../../domain/session/access/sign-in';
-import { browserKey } from './browser-key';
+import { frameParameter, frameProtocol } from '#domain/session/access/frame-tokens.ts';
+import { browserKeyHeader, browserKeyProtocol } from '#domain/session/access/sign-in.ts';
+import { browserKey } from './browser-key.ts';
 
 /** How a page says who it is, besides the cookies that its browser adds. */
 interface Presentation {

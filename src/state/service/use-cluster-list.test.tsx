@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, renderHook } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { useClusterList } from './use-cluster-list';
+import { useClusterList } from './use-cluster-list.ts';
 
 it('shows no cluster as healthy once a frozen service has left the list unconfirmed', async () => {
   vi.useFakeTimers();

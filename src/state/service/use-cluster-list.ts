@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo } from 'react';
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import { listedClusterSchema, type ListedCluster } from '../../domain/session/installation/served-clusters';
-import { queries } from '../engine/queries';
-import { askService } from './service-request';
+import type { DurationMs } from '#domain/base/time.ts';
+import { listedClusterSchema, type ListedCluster } from '#domain/session/installation/served-clusters.ts';
+import { queries } from '#state/engine/queries.ts';
+import { askService } from './service-request.ts';
 
 const every: DurationMs = 2000;
 /** A list that has not been confirmed for this long says nothing about the clusters' states (ms). */

@@ -1,17 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 import {
   changedWallSchema,
   listedWallSchema,
   type ChangedWall,
   type ListedWall,
   type WallDraft,
-} from '../../domain/session/access/walls';
-import { err, ok, type Result } from '../../lib/result';
-import { queries } from '../engine/queries';
-import { useEngineState } from '../engine/use-engine-state';
-import { askService } from './service-request';
+} from '#domain/session/access/walls.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { queries } from '#state/engine/queries.ts';
+import { useEngineState } from '#state/engine/use-engine-state.ts';
+import { askService } from './service-request.ts';
 
 const every: DurationMs = 2000;
 const timeout: DurationMs = 5000;

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import * as v from 'valibot';
-import type { DurationMs } from '../../domain/base/time';
-import { webhookStatusSchema, type WebhookStatus } from '../../domain/session/installation/webhook-status';
-import { engineHome } from '../engine/engine-home';
-import { queries } from '../engine/queries';
-import { askService } from './service-request';
+import type { DurationMs } from '#domain/base/time.ts';
+import { webhookStatusSchema, type WebhookStatus } from '#domain/session/installation/webhook-status.ts';
+import { engineHome } from '#state/engine/engine-home.ts';
+import { queries } from '#state/engine/queries.ts';
+import { askService } from './service-request.ts';
 
 const every: DurationMs = 5000;
 const queryKey = ['webhook'];

@@ -1,8 +1,8 @@
-import type { DurationMs } from '../../domain/base/time';
-import { randomId } from '../../lib/random-id';
-import type { ServiceAccess } from '../engine/service-port';
-import { ownWall } from '../service/service-request';
-import { accessDenial, checkAccess, noteAdmitted, redeemCode } from './service-access';
+import type { DurationMs } from '#domain/base/time.ts';
+import { randomId } from '#lib/random-id.ts';
+import type { ServiceAccess } from '#state/engine/service-port.ts';
+import { ownWall } from '#state/service/service-request.ts';
+import { accessDenial, checkAccess, noteAdmitted, redeemCode } from './service-access.ts';
 
 /** How often a wall renews its cookie, which each check of its access does (ms). */
 const renewEvery: DurationMs = 24 * 3_600_000;

@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { signInHeaders } from '../../domain/session/access/sign-in';
-import { err, ok } from '../../lib/result';
-import { presentation, presentFrameToken } from '../service/service-request';
-import { FrameAccess } from './frame-access';
-import type { TokenRefusal } from './token-sign-in';
+import { signInHeaders } from '#domain/session/access/sign-in.ts';
+import { err, ok } from '#lib/result.ts';
+import { presentation, presentFrameToken } from '#state/service/service-request.ts';
+import { FrameAccess } from './frame-access.ts';
+import type { TokenRefusal } from './token-sign-in.ts';
 
 afterEach(() => presentFrameToken(null));
 

@@ -1,11 +1,11 @@
-import { frameRefusals, frameTokenPrefix, type FrameRefusal } from '../../domain/session/access/frame-tokens';
-import { signInHeaders } from '../../domain/session/access/sign-in';
-import { randomId } from '../../lib/random-id';
-import { err, ok, type Result } from '../../lib/result';
-import type { ServiceAccess } from '../engine/service-port';
-import { presentation, presentFrameToken } from '../service/service-request';
-import { isFromService, requestSession } from './service-access';
-import type { FrameToken, TokenRefusal } from './token-sign-in';
+import { frameRefusals, frameTokenPrefix, type FrameRefusal } from '#domain/session/access/frame-tokens.ts';
+import { signInHeaders } from '#domain/session/access/sign-in.ts';
+import { randomId } from '#lib/random-id.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { ServiceAccess } from '#state/engine/service-port.ts';
+import { presentation, presentFrameToken } from '#state/service/service-request.ts';
+import { isFromService, requestSession } from './service-access.ts';
+import type { FrameToken, TokenRefusal } from './token-sign-in.ts';
 
 const refusals: Readonly<Record<FrameRefusal, TokenRefusal>> = {
   expired: 'expired',

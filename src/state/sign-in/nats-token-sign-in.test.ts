@@ -1,12 +1,12 @@
 import { encodeUser } from '@nats-io/jwt';
 import { createAccount, createUser } from '@nats-io/nkeys';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { OpError } from '../../domain/session/access/errors';
-import { protocolVersion, type EngineStatus, type RequestMessage } from '../../engine/protocol';
-import { err, ok } from '../../lib/result';
-import { EngineClient } from '../engine/engine-client';
-import { NatsTokenSignIn } from './nats-token-sign-in';
-import type { FrameToken } from './token-sign-in';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { protocolVersion, type EngineStatus, type RequestMessage } from '#engine/protocol.ts';
+import { err, ok } from '#lib/result.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { NatsTokenSignIn } from './nats-token-sign-in.ts';
+import type { FrameToken } from './token-sign-in.ts';
 
 const key = createUser().getPublicKey();
 const orders = createAccount();

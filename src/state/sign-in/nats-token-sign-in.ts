@@ -1,12 +1,12 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { Credentials } from '../../domain/session/access/credentials';
-import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
-import { frameInbox } from '../../domain/session/access/frame-key';
-import { userClaims, userKeyOf, userKeys } from '../../domain/session/access/user-keys';
-import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../engine/engine-client';
-import { installationSettings } from '../installation';
-import type { FrameToken, TokenRefusal, TokenSignIn } from './token-sign-in';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { ConnectProblem, OpError } from '#domain/session/access/errors.ts';
+import { frameInbox } from '#domain/session/access/frame-key.ts';
+import { userClaims, userKeyOf, userKeys } from '#domain/session/access/user-keys.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { installationSettings } from '#state/installation.ts';
+import type { FrameToken, TokenRefusal, TokenSignIn } from './token-sign-in.ts';
 
 /** This browser's clock may be ahead, so the servers judge a JWT that seems to have expired less long ago (ms). */
 const clockTolerance: DurationMs = 24 * 3_600_000;

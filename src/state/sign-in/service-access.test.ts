@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { signInHeaders } from '../../domain/session/access/sign-in';
+import { signInHeaders } from '#domain/session/access/sign-in.ts';
 import {
   accessDenial,
   checkAccess,
@@ -7,7 +7,7 @@ import {
   redeemCode,
   signInWithCode,
   signOutOfService,
-} from './service-access';
+} from './service-access.ts';
 
 const fromProxy = (status: number) => new Response('', { status });
 

@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { DurationMs } from '../../domain/base/time';
-import { signInHeaders, type TypedProof } from '../../domain/session/access/sign-in';
-import { goneHeader } from '../../domain/session/installation/served-clusters';
-import { askService, ownWall, presentation, type ServiceRequest } from '../service/service-request';
-import { causeOf, noteSignInOffer } from './sign-in-offer';
+import type { DurationMs } from '#domain/base/time.ts';
+import { signInHeaders, type TypedProof } from '#domain/session/access/sign-in.ts';
+import { goneHeader } from '#domain/session/installation/served-clusters.ts';
+import { askService, ownWall, presentation, type ServiceRequest } from '#state/service/service-request.ts';
+import { causeOf, noteSignInOffer } from './sign-in-offer.ts';
 
 /**
  * Why the service does not let this browser in. `ended`: its sign-in expired, or it signed out in another tab.

@@ -6,7 +6,7 @@ import {
   signInMethods,
   type SignInRefusal,
   type SignInMethod,
-} from '../../domain/session/access/sign-in';
+} from '#domain/session/access/sign-in.ts';
 
 /** `proxyEnded`: a proxy in front of the service wants the person to sign in again. */
 export type DenialCause = SignInRefusal | 'proxyEnded';

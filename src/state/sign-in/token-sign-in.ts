@@ -1,5 +1,5 @@
-import type { Result } from '../../lib/result';
-import type { EngineClient } from '../engine/engine-client';
+import type { Result } from '#lib/result.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
 
 /** What a host hands to its frame. */
 export interface FrameToken {

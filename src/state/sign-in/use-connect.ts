@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
-import { confirmInterrupt } from '../actions/work-in-progress';
-import { useEngine } from '../engine/engine-context';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { ConnectProblem, OpError } from '#domain/session/access/errors.ts';
+import { confirmInterrupt } from '#state/actions/work-in-progress.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
 
 type Attempt =
   | { readonly kind: 'idle' }

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { levelOf, type AccessLevel } from '../../domain/session/access/levels';
-import { useEngine } from '../engine/engine-context';
+import { levelOf, type AccessLevel } from '#domain/session/access/levels.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
 
 /** How much of the cluster Conclave can see. */
 export function useLevel(): AccessLevel {

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { mayRemove, mayRun } from '../../contract/command-rights';
-import { may, type Operation } from '../../contract/contract';
-import type { CommandKind } from '../../domain/actions/commands/command';
-import { lackOf, rightsOf, type Grants, type Lack, type Need } from '../../domain/session/access/grants';
-import type { Person, Rights, Role } from '../../domain/session/access/roles';
-import { useEngine } from '../engine/engine-context';
-import { useFrame } from '../frame';
-import { useHasProvider, useTenant } from './use-tenant';
+import { mayRemove, mayRun } from '#contract/command-rights.ts';
+import { may, type Operation } from '#contract/contract.ts';
+import type { CommandKind } from '#domain/actions/commands/command.ts';
+import { lackOf, rightsOf, type Grants, type Lack, type Need } from '#domain/session/access/grants.ts';
+import type { Person, Rights, Role } from '#domain/session/access/roles.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useFrame } from '#state/frame.ts';
+import { useHasProvider, useTenant } from './use-tenant.ts';
 
 /** Who the service has admitted this page as. `null` until it has said so, and always without a service. */
 export function usePerson(): Person | null {

@@ -1,7 +1,7 @@
-import type { AccountId } from '../../domain/base/ids';
-import { useSelected } from '../engine/use-topic';
-import { useFrame } from '../frame';
-import { useLevel } from './use-level';
+import type { AccountId } from '#domain/base/ids.ts';
+import { useSelected } from '#state/engine/use-topic.ts';
+import { useFrame } from '#state/frame.ts';
+import { useLevel } from './use-level.ts';
 
 /** The one account that this page sees. `null`: it sees the whole cluster, or nothing yet. */
 export function useTenant(): AccountId | null {

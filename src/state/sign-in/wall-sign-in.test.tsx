@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { preferences } from '../../lib/storage';
-import type { EngineClient } from '../engine/engine-client';
-import { WallSignIn } from './wall-sign-in';
+import { preferences } from '#lib/storage.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { WallSignIn } from './wall-sign-in.ts';
 
 const storageKey = 'conclave.wall.test';
 

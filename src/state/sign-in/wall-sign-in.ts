@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { ConnectRequest, SealedCredentials } from '../../contract/features/sign-in';
-import type { DurationMs } from '../../domain/base/time';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { preferences } from '../../lib/storage';
-import type { EngineClient } from '../engine/engine-client';
-import { installationSettings } from '../installation';
+import type { ConnectRequest, SealedCredentials } from '#contract/features/sign-in.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import { preferences } from '#lib/storage.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { installationSettings } from '#state/installation.ts';
 
 export type WallSignInState =
   /** `refused`: the role of a user that was signed out again. */

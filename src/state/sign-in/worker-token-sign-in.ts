@@ -1,10 +1,10 @@
-import { frameWorkerName } from '../../domain/session/access/frame-key';
-import { err, ok, type Result } from '../../lib/result';
-import { EngineClient } from '../engine/engine-client';
-import { workerSpawner } from '../engine/spawn-worker';
-import { listedServers, readInstallation } from '../installation';
-import { NatsTokenSignIn } from './nats-token-sign-in';
-import type { TokenSignIn } from './token-sign-in';
+import { frameWorkerName } from '#domain/session/access/frame-key.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { EngineClient } from '#state/engine/engine-client.ts';
+import { workerSpawner } from '#state/engine/spawn-worker.ts';
+import { listedServers, readInstallation } from '#state/installation.ts';
+import { NatsTokenSignIn } from './nats-token-sign-in.ts';
+import type { TokenSignIn } from './token-sign-in.ts';
 
 /**
  * Starts a frame's own engine. `servers` are the host's choice among the URLs of `config.json`, so that a host cannot

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withMemoryFallback } from '../../lib/storage';
-import { dismissedIds, dismissId } from './dismissed';
+import { withMemoryFallback } from '#lib/storage.ts';
+import { dismissedIds, dismissId } from './dismissed.ts';
 
 const blocked = () =>
   withMemoryFallback(() => {

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import * as v from 'valibot';
-import { preferences, type PreferenceStorage } from '../../lib/storage';
+import { preferences, type PreferenceStorage } from '#lib/storage.ts';
 
 const key = 'conclave.dismissed';
 const maxDismissedIds = 200;

@@ -2,7 +2,7 @@
 import { act, renderHook } from '@testing-library/react';
 import * as v from 'valibot';
 import { expect, it, vi } from 'vitest';
-import { keepInput, keptInput, moveWithInput, reloadWithInput, useKeptState } from './kept-input';
+import { keepInput, keptInput, moveWithInput, reloadWithInput, useKeptState } from './kept-input.ts';
 
 it('starts with the kept value only if it fits the schema', () => {
   keepInput('fits', 'typed');
@@ -35,7 +35,7 @@ it('gives input only to a page of the cluster that it was typed for', async () =
   const typedOn = async (pathname: string) => {
     vi.stubGlobal('location', { pathname });
     vi.resetModules();
-    return (await import('./kept-input')).keptInput('subject', v.string());
+    return (await import('./kept-input.ts')).keptInput('subject', v.string());
   };
   vi.stubGlobal('location', { replace: () => undefined });
   keepInput('subject', 'orders.new');

@@ -1,7 +1,7 @@
 import { useEffect, useState, type Dispatch, type SetStateAction } from 'react';
 import * as v from 'valibot';
-import { carryOverConfined, onHolderChange, tabStorage } from '../../lib/storage';
-import { clusterPrefix } from '../cluster-path';
+import { carryOverConfined, onHolderChange, tabStorage } from '#lib/storage.ts';
+import { clusterPrefix } from '#state/cluster-path.ts';
 
 /**
  * Carries what was typed across the reload that an upgrade needs. It is in storage only from the end of one page until the

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { consumerConfig, consumerFields } from '../../domain/config/consumer/fields';
-import { blankDrafts, readDrafts, restoreDrafts } from '../../domain/config/form/draft';
-import { legacyDraftFields } from '../../domain/config/form/saved-edit';
-import { minute } from '../../domain/config/schema/duration';
-import type { ConfigFields } from '../../domain/config/schema/field';
-import { keyValueFields, objectFields } from '../../domain/config/stream/buckets';
-import { streamConfig, streamFields } from '../../domain/config/stream/fields';
-import type { PreferenceStorage } from '../../lib/storage';
-import released from '../../testing/first-release/session-storage.json';
-import { draftKeys, loadSavedDraft } from './saved-drafts';
+import { consumerConfig, consumerFields } from '#domain/config/consumer/fields.ts';
+import { blankDrafts, readDrafts, restoreDrafts } from '#domain/config/form/draft.ts';
+import { legacyDraftFields } from '#domain/config/form/saved-edit.ts';
+import { minute } from '#domain/config/schema/duration.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { keyValueFields, objectFields } from '#domain/config/stream/buckets.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import type { PreferenceStorage } from '#lib/storage.ts';
+import released from '#testing/first-release/session-storage.json';
+import { draftKeys, loadSavedDraft } from './saved-drafts.ts';
 
 const texts = new Map<string, string>(Object.entries(released));
 const shelf: PreferenceStorage = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withMemoryFallback, type PreferenceStorage } from '../../lib/storage';
-import { forgetUrl, rememberedUrls, rememberUrls } from './remembered-urls';
+import { withMemoryFallback, type PreferenceStorage } from '#lib/storage.ts';
+import { forgetUrl, rememberedUrls, rememberUrls } from './remembered-urls.ts';
 
 const blocked = () =>
   withMemoryFallback(() => {

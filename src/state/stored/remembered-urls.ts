@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { preferences, type PreferenceStorage } from '../../lib/storage';
+import { preferences, type PreferenceStorage } from '#lib/storage.ts';
 
 const key = 'conclave.urls';
 const maxUrls = 8;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { PreferenceStorage } from '../../lib/storage';
-import { draftKeys, forgetDraft, loadSavedDraft, saveDraft } from './saved-drafts';
+import type { PreferenceStorage } from '#lib/storage.ts';
+import { draftKeys, forgetDraft, loadSavedDraft, saveDraft } from './saved-drafts.ts';
 
 function memory(): PreferenceStorage & { readonly texts: Map<string, string> } {
   const texts = new Map<string, string>();

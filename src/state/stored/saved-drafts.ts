@@ -1,4 +1,4 @@
-import { tabStorage, type PreferenceStorage } from '../../lib/storage';
+import { tabStorage, type PreferenceStorage } from '#lib/storage.ts';
 
 /** Unsaved form input from when the page was left, for this tab only. Never contains credentials. */
 export interface KeptDraft {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseViews, placeOf, viewHref } from './saved-views';
+import { parseViews, placeOf, viewHref } from './saved-views.ts';
 
 describe('a saved view', () => {
   it.each(['#/c/a%2Fb/streams', '#/c/a%2Fb/streams/APP/x%3Fy?filter=a+%26+b&sort=-bytes'])('opens %s again', (href) => {

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import { createStore, useStore } from 'zustand';
-import { compareNames } from '../../lib/compare-names';
-import { preferences } from '../../lib/storage';
-import { useStoreKey } from '../cluster/use-rows';
+import { compareNames } from '#lib/compare-names.ts';
+import { preferences } from '#lib/storage.ts';
+import { useStoreKey } from '#state/cluster/use-rows.ts';
 
 /** A page with its filter and order, under a name of the user's. */
 export interface SavedView {

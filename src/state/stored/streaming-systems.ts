@@ -1,15 +1,15 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Ops } from '../../contract/contract';
-import type { DurationMs } from '../../domain/base/time';
-import type { EngineClient } from '../engine/engine-client';
-import { useEngine } from '../engine/engine-context';
-import { useStaleness } from '../engine/use-engine-state';
-import { useDocumentFlows } from '../flows';
-import { useFrame } from '../frame';
-import { useInstallation } from '../installation';
-import { useTenant } from '../sign-in/use-tenant';
+import type { Ops } from '#contract/contract.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { EngineClient } from '#state/engine/engine-client.ts';
+import { useEngine } from '#state/engine/engine-context.tsx';
+import { useStaleness } from '#state/engine/use-engine-state.ts';
+import { useDocumentFlows } from '#state/flows.tsx';
+import { useFrame } from '#state/frame.ts';
+import { useInstallation } from '#state/installation.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
 
 export type StreamingSystems = Ops['findStreaming']['value'];
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { useStoreKey } from '../cluster/use-rows';
-import { useClusterKey } from '../use-page-search';
-import { draftKeys, type DraftKeys } from './saved-drafts';
+import { useStoreKey } from '#state/cluster/use-rows.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { draftKeys, type DraftKeys } from './saved-drafts.ts';
 
 /** A draft's storage keys. `null` until the cluster is identified. */
 export function useDraftKeys(what: string, place: string): DraftKeys | null {

@@ -1,10 +1,10 @@
-import { count } from '../../domain/base/count';
-import { deepEqual } from '../../domain/base/equality';
-import { assertConfig, defaults } from '../../domain/config/schema/config';
-import type { ConfigOf, Shape, Shapes } from '../../domain/config/schema/field';
-import type { Json } from '../../domain/config/schema/write';
-import { fc } from '../property';
-import { hostileNames, hostileTexts } from './hostile-texts';
+import { count } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { assertConfig, defaults } from '#domain/config/schema/config.ts';
+import type { ConfigOf, Shape, Shapes } from '#domain/config/schema/field.ts';
+import type { Json } from '#domain/config/schema/write.ts';
+import { fc } from '#testing/property.ts';
+import { hostileNames, hostileTexts } from './hostile-texts.ts';
 
 /**
  * A string in any script, or one that some tool would parse as another type. Never a lone surrogate, which cannot be

@@ -1,18 +1,18 @@
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { mayPass } from '../../../scripts/demo/ask.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { clusterName, domainName, serverName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { placementContext } from '../../domain/cluster/placement/constraints';
-import { jsonText } from '../../domain/config/schema/json-text';
-import type { Json } from '../../domain/config/schema/write';
-import type { AccountLimits, Limits, PlacementScope } from '../../domain/config/stream/context';
-import type { JszTotals } from '../../domain/replies/jsz';
-import { limitsOf } from '../server-limits';
-import { accountNames, type TestbedAccount } from './stream-world';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { mayPass } from '#scripts/demo/ask.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { clusterName, domainName, serverName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { Json } from '#domain/config/schema/write.ts';
+import type { AccountLimits, Limits, PlacementScope } from '#domain/config/stream/context.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
+import { limitsOf } from '#testing/server-limits.ts';
+import { accountNames, type TestbedAccount } from './stream-world.ts';
 
 /** Starts three servers in three zones, with the test accounts. */
 export async function startConfigTestbed(line: Line): Promise<ConfigTestbed> {

@@ -1,8 +1,8 @@
-import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
-import type { ConsumerRule } from '../../domain/config/consumer/rules';
-import { durationNs, hour, microsecond, millisecond, minute, second } from '../../domain/config/schema/duration';
-import type { ConsumerCase } from './consumer-world';
-import type { Random } from './random';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ConsumerRule } from '#domain/config/consumer/rules.ts';
+import { durationNs, hour, microsecond, millisecond, minute, second } from '#domain/config/schema/duration.ts';
+import type { ConsumerCase } from './consumer-world.ts';
+import type { Random } from './random.ts';
 
 type ConsumerCaseChange = Partial<ConsumerConfig> & Partial<Pick<ConsumerCase, 'home' | 'before'>>;
 /** Breaks one rule of a valid configuration, slightly differently each time. */

@@ -1,27 +1,22 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { shellCommand } from '../../domain/base/shell';
-import { parseVersion } from '../../domain/base/version';
-import {
-  consumerConfig,
-  consumerFields,
-  nameOfConsumer,
-  type ConsumerConfig,
-} from '../../domain/config/consumer/fields';
-import { natsConsumerAdd, natsConsumerEdit } from '../../domain/config/consumer/nats-command';
-import { consumerTemplates } from '../../domain/config/consumer/templates';
-import { consumerRequest, consumerSettings } from '../../domain/config/consumer/wire';
-import { jsonText } from '../../domain/config/schema/json-text';
-import { supportsRelease, unsupportedFields } from '../../domain/config/schema/release';
-import { streamConfig } from '../../domain/config/stream/fields';
-import { streamRequest } from '../../domain/config/stream/wire';
-import { startConfigTestbed, type ConfigTestbed } from './cluster';
-import { consumerSamples, moreConsumerSamples } from './consumer-samples';
-import { hostStreams } from './consumer-world';
-import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts';
-import { cliFor, type NatsCli } from './nats-cli';
-import { Random } from './random';
-import { anyConsumer } from './random-consumer';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { shellCommand } from '#domain/base/shell.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { natsConsumerAdd, natsConsumerEdit } from '#domain/config/consumer/nats-command.ts';
+import { consumerTemplates } from '#domain/config/consumer/templates.ts';
+import { consumerRequest, consumerSettings } from '#domain/config/consumer/wire.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { supportsRelease, unsupportedFields } from '#domain/config/schema/release.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
+import { startConfigTestbed, type ConfigTestbed } from './cluster.ts';
+import { consumerSamples, moreConsumerSamples } from './consumer-samples.ts';
+import { hostStreams } from './consumer-world.ts';
+import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts.ts';
+import { cliFor, type NatsCli } from './nats-cli.ts';
+import { Random } from './random.ts';
+import { anyConsumer } from './random-consumer.ts';
 
 /** Seeds for complete configurations that combine many settings. */
 const seeds = Array.from({ length: 40 }, (_, index) => index + 1);

@@ -1,12 +1,12 @@
-import { consumerName } from '../../domain/base/ids';
-import { parseVersion } from '../../domain/base/version';
-import type { ConsumerContext } from '../../domain/config/consumer/context';
-import { effectiveConsumer } from '../../domain/config/consumer/effective';
-import { consumerConfig, nameOfConsumer, type ConsumerConfig } from '../../domain/config/consumer/fields';
-import type { Limits } from '../../domain/config/stream/context';
-import { effectiveStream } from '../../domain/config/stream/effective';
-import { streamConfig } from '../../domain/config/stream/fields';
-import type { TestbedAccount } from './stream-world';
+import { consumerName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { ConsumerContext } from '#domain/config/consumer/context.ts';
+import { effectiveConsumer } from '#domain/config/consumer/effective.ts';
+import { consumerConfig, nameOfConsumer, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { Limits } from '#domain/config/stream/context.ts';
+import { effectiveStream } from '#domain/config/stream/effective.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import type { TestbedAccount } from './stream-world.ts';
 
 const consumer = (durableName: string, given: Partial<ConsumerConfig> = {}) =>
   consumerConfig({ durableName, name: durableName, ackPolicy: 'explicit', ...given });

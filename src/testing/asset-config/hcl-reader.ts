@@ -1,5 +1,5 @@
-import type { HclBlock } from '../../domain/config/schema/hcl';
-import type { Json } from '../../domain/config/schema/write';
+import type { HclBlock } from '#domain/config/schema/hcl.ts';
+import type { Json } from '#domain/config/schema/write.ts';
 
 /*
  * Parses the subset of Terraform's language that the console writes, following its specification

@@ -1,4 +1,4 @@
-import type { Random } from './random';
+import type { Random } from './random.ts';
 
 /** Strings that a shell, YAML, HCL or JSON could interpret as something other than plain text. */
 export const hostileTexts: readonly string[] = [

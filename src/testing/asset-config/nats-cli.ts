@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ConfigTestbed } from './cluster';
+import type { ConfigTestbed } from './cluster.ts';
 
 /** The `nats` CLI as an operator runs it: in a shell, with its own settings folder. */
 export class NatsCli {

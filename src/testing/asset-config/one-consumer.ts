@@ -1,7 +1,7 @@
-import { parseVersion } from '../../domain/base/version';
-import type { ConsumerContext } from '../../domain/config/consumer/context';
-import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
-import { streamConfig } from '../../domain/config/stream/fields';
+import { parseVersion } from '#domain/base/version.ts';
+import type { ConsumerContext } from '#domain/config/consumer/context.ts';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
 
 /** An R3 stream on 2.15.1 with no consumers and no limits. */
 export const bareContext: ConsumerContext = {

@@ -11,7 +11,7 @@ import {
   text,
   texts,
   time,
-} from '../../domain/config/schema/shape';
+} from '#domain/config/schema/shape.ts';
 
 /** One field of each configuration shape, named after the shape. */
 export const oneOfEach = {

@@ -1,7 +1,7 @@
-import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
-import { hour, microsecond, millisecond, minute, second } from '../../domain/config/schema/duration';
-import { hostStreamNames, type ConsumerCase } from './consumer-world';
-import type { Random } from './random';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { hour, microsecond, millisecond, minute, second } from '#domain/config/schema/duration.ts';
+import { hostStreamNames, type ConsumerCase } from './consumer-world.ts';
+import type { Random } from './random.ts';
 
 /** A consumer that combines many settings, some possibly incompatible. */
 export function anyConsumer(random: Random): ConsumerCase {

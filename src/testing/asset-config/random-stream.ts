@@ -1,9 +1,9 @@
-import { durationNs, hour, millisecond, minute, second } from '../../domain/config/schema/duration';
-import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
-import type { Random } from './random';
-import { source } from './sources';
-import { plainStream, streamBreakages } from './stream-breakages';
-import { accountNames, type StreamCase } from './stream-world';
+import { durationNs, hour, millisecond, minute, second } from '#domain/config/schema/duration.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import type { Random } from './random.ts';
+import { source } from './sources.ts';
+import { plainStream, streamBreakages } from './stream-breakages.ts';
+import { accountNames, type StreamCase } from './stream-world.ts';
 
 /** A stream that breaks exactly one rule. */
 export function brokenStream(rule: keyof typeof streamBreakages, random: Random): StreamCase {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { deepEqual } from '../../domain/base/equality';
-import { consumerFields } from '../../domain/config/consumer/fields';
-import type { ConfigFields, Shape, Shapes } from '../../domain/config/schema/field';
-import { streamFields } from '../../domain/config/stream/fields';
-import { isRecord } from '../../lib/is-record';
-import { consumerSamples, moreConsumerSamples } from './consumer-samples';
-import { moreStreamSamples, streamSamples } from './stream-samples';
+import { deepEqual } from '#domain/base/equality.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import type { ConfigFields, Shape, Shapes } from '#domain/config/schema/field.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { consumerSamples, moreConsumerSamples } from './consumer-samples.ts';
+import { moreStreamSamples, streamSamples } from './stream-samples.ts';
 
 /** Every settable path in a catalogue: each option of a choice and each nested field. */
 function placesOf(fields: Shapes, prefix = ''): readonly string[] {

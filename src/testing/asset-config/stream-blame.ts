@@ -1,4 +1,4 @@
-import type { StreamField } from '../../domain/config/stream/fields';
+import type { StreamField } from '#domain/config/stream/fields.ts';
 
 /** Maps the text of a nats-server error to the fields it concerns (2.15.1). */
 const blames: readonly (readonly [RegExp, readonly StreamField[]])[] = [

@@ -1,9 +1,9 @@
-import { day, durationNs, millisecond, second } from '../../domain/config/schema/duration';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import type { StreamRule } from '../../domain/config/stream/rules';
-import type { Random } from './random';
-import { source } from './sources';
-import type { StreamCase } from './stream-world';
+import { day, durationNs, millisecond, second } from '#domain/config/schema/duration.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StreamRule } from '#domain/config/stream/rules.ts';
+import type { Random } from './random.ts';
+import { source } from './sources.ts';
+import type { StreamCase } from './stream-world.ts';
 
 /** Breaks one rule of a valid configuration, slightly differently each time. */
 type StreamBreakage = (good: StreamConfig, random: Random) => StreamCaseChange;

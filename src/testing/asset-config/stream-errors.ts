@@ -1,8 +1,8 @@
-import { streamName } from '../../domain/base/ids';
-import { parseVersion } from '../../domain/base/version';
-import type { StreamContext } from '../../domain/config/stream/context';
-import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
-import { isRefused, validateStream } from '../../domain/config/stream/validate';
+import { streamName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { StreamContext } from '#domain/config/stream/context.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { isRefused, validateStream } from '#domain/config/stream/validate.ts';
 
 /** Only the version is known, so a configuration is validated in isolation. */
 export const emptyStreamContext: StreamContext = {

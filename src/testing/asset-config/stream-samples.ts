@@ -1,7 +1,7 @@
-import { day, durationNs, hour, minute, second } from '../../domain/config/schema/duration';
-import type { SinceRelease } from '../../domain/config/schema/field';
-import type { StreamConfig, StreamField } from '../../domain/config/stream/fields';
-import { source } from './sources';
+import { day, durationNs, hour, minute, second } from '#domain/config/schema/duration.ts';
+import type { SinceRelease } from '#domain/config/schema/field.ts';
+import type { StreamConfig, StreamField } from '#domain/config/stream/fields.ts';
+import { source } from './sources.ts';
 
 /**
  * A value for a field, with any settings it depends on, and a second value to edit it to. `null`: the field is

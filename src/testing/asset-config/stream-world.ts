@@ -1,9 +1,9 @@
-import { consumerName, streamName } from '../../domain/base/ids';
-import { parseVersion } from '../../domain/base/version';
-import type { AccountLimits, Limits, PlacementScope, StreamContext } from '../../domain/config/stream/context';
-import { effectiveStream } from '../../domain/config/stream/effective';
-import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
-import { source } from './sources';
+import { consumerName, streamName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { AccountLimits, Limits, PlacementScope, StreamContext } from '#domain/config/stream/context.ts';
+import { effectiveStream } from '#domain/config/stream/effective.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { source } from './sources.ts';
 
 /** The accounts in which configurations are tested, each with its initial streams. */
 export const testbedStreams: Readonly<Record<TestbedAccount, readonly StreamConfig[]>> = {

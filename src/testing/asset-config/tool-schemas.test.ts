@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { consumerConfig } from '../../domain/config/consumer/fields';
-import { kubernetesConsumer } from '../../domain/config/consumer/kubernetes';
-import { terraformConsumer } from '../../domain/config/consumer/terraform';
-import type { ExportedConfig } from '../../domain/config/schema/export';
-import { streamConfig } from '../../domain/config/stream/fields';
-import { kubernetesStream } from '../../domain/config/stream/kubernetes';
-import { terraformStream } from '../../domain/config/stream/terraform';
-import { consumerSamples, moreConsumerSamples } from './consumer-samples';
-import { moreStreamSamples, streamSamples } from './stream-samples';
-import { nackConsumerNames, nackStreamNames, terraformConsumerNames, terraformStreamNames } from './tool-schemas';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import { kubernetesConsumer } from '#domain/config/consumer/kubernetes.ts';
+import { terraformConsumer } from '#domain/config/consumer/terraform.ts';
+import type { ExportedConfig } from '#domain/config/schema/export.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { kubernetesStream } from '#domain/config/stream/kubernetes.ts';
+import { terraformStream } from '#domain/config/stream/terraform.ts';
+import { consumerSamples, moreConsumerSamples } from './consumer-samples.ts';
+import { moreStreamSamples, streamSamples } from './stream-samples.ts';
+import { nackConsumerNames, nackStreamNames, terraformConsumerNames, terraformStreamNames } from './tool-schemas.ts';
 
 /** The keys in an export, each with its full path. `name` matches a line's indentation and key. */
 function namesIn(text: string, name: RegExp): readonly string[] {

@@ -1,4 +1,4 @@
-import type { Json } from '../../domain/config/schema/write';
+import type { Json } from '#domain/config/schema/write.ts';
 
 /*
  * Parses the subset of YAML that the console writes: block mappings and lists, plain scalars and double-quoted strings.

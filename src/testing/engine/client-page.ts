@@ -1,10 +1,10 @@
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { JobId, JobUpdate } from '../../domain/account/client-queries';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import { accountId } from '../../domain/base/ids';
-import type { Result } from '../../lib/result';
-import type { TestPage } from './test-page';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
+import type { JobId, JobUpdate } from '#domain/account/client-queries.ts';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { accountId } from '#domain/base/ids.ts';
+import type { Result } from '#lib/result.ts';
+import type { TestPage } from './test-page.ts';
 
 type Ask = <Name extends AccountQueryName>(
   name: Name,

@@ -1,5 +1,5 @@
 import type { NatsConnection } from 'nats.ws';
-import { allFailures, type FailureFilter, type FailureQuery } from '../../domain/failures/listing';
+import { allFailures, type FailureFilter, type FailureQuery } from '#domain/failures/listing.ts';
 
 /**
  * Starts a worker that replies to each message with what follows the `|` in its body, such as `-NAK` or `+TERM why`.

@@ -1,19 +1,19 @@
 import { vi } from 'vitest';
-import type { TopicName, Topics } from '../../contract/contract';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { Codec } from '../../engine/codec';
-import type { EngineDeps } from '../../engine/deps';
-import type { FromEngine, TopicFilter } from '../../engine/protocol';
-import { notAvailable } from '../../engine/serving/op-server';
-import { servePage, type PageSource } from '../../engine/serving/serve-page';
-import { SessionHolder } from '../../engine/session/session-holder';
-import { memoryDocumentStore } from '../../engine/storage/document-store';
-import { memoryInventoryStore } from '../../engine/storage/inventory-store';
-import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
-import { ok } from '../../lib/result';
-import type { FakeClock } from '../fakes/fake-clock';
-import { fakeTransport } from '../fakes/fake-transport';
-import type { ScriptedCluster } from '../scripted-server/cluster';
+import type { TopicName, Topics } from '#contract/contract.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { Codec } from '#engine/codec.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import type { FromEngine, TopicFilter } from '#engine/protocol.ts';
+import { notAvailable } from '#engine/serving/op-server.ts';
+import { servePage, type PageSource } from '#engine/serving/serve-page.ts';
+import { SessionHolder } from '#engine/session/session-holder.ts';
+import { memoryDocumentStore } from '#engine/storage/document-store.ts';
+import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { ok } from '#lib/result.ts';
+import type { FakeClock } from '#testing/fakes/fake-clock.ts';
+import { fakeTransport } from '#testing/fakes/fake-transport.ts';
+import type { ScriptedCluster } from '#testing/scripted-server/cluster.ts';
 
 /** A session as the service holds it, without a network and on a test's clock. */
 export function heldSession(

@@ -1,17 +1,17 @@
 import type { NatsConnection } from 'nats.ws';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { accountId, domainName } from '../../domain/base/ids';
-import type { MoveChoices, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
-import type { StreamingSignIn } from '../../domain/streaming/system/system';
-import type { EngineDeps } from '../../engine/deps';
-import type { Result } from '../../lib/result';
-import { clientPage } from './client-page';
-import { operate } from './operate';
-import type { TestPage } from './test-page';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import type { MoveChoices, MoveRequest, MoveRun } from '#domain/streaming/move/move.ts';
+import type { StreamingSignIn } from '#domain/streaming/system/system.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import type { Result } from '#lib/result.ts';
+import { clientPage } from './client-page.ts';
+import { operate } from './operate.ts';
+import type { TestPage } from './test-page.ts';
 
 function valueOf<Value>(answer: Result<Value, unknown>): Value {
   if (!answer.ok) throw new Error(JSON.stringify(answer.error));

@@ -1,18 +1,18 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { SequencePort } from '../../domain/actions/steps/run-steps';
-import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
-import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
-import { accountId, serverName, type ServerName } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { EngineDeps } from '../../engine/deps';
-import { connectTransport } from '../../transport/connect';
-import { prove, summarizeOutcome } from '../proofs';
-import { startTestPage, type TestPage } from './test-page';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { SequencePort } from '#domain/actions/steps/run-steps.ts';
+import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { accountId, serverName, type ServerName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { connectTransport } from '#transport/connect.ts';
+import { prove, summarizeOutcome } from '#testing/proofs.ts';
+import { startTestPage, type TestPage } from './test-page.ts';
 
 /** A stream replica as reported by its server's monitoring port, independent of the code under test. */
 export interface MonitoredReplica {

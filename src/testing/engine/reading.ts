@@ -1,16 +1,16 @@
 import { headers as natsHeaders, type JetStreamPublishOptions, type NatsConnection } from 'nats.ws';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { PageRequest } from '../../domain/messages/reading/messages';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { retryingPublishOptions } from '../new-stream';
-import { operate } from './operate';
-import type { TestPage } from './test-page';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
+import type { PageRequest } from '#domain/messages/reading/messages.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
+import { operate } from './operate.ts';
+import type { TestPage } from './test-page.ts';
 
 export const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 

@@ -1,5 +1,5 @@
-import type { StreamingServers } from '../../../scripts/streaming/system.ts';
-import type { StreamingSignIn } from '../../domain/streaming/system/system';
+import type { StreamingServers } from '#scripts/streaming/system.ts';
+import type { StreamingSignIn } from '#domain/streaming/system/system.ts';
 
 export function signInTo(
   { servers, user, password }: StreamingServers,

@@ -1,18 +1,18 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { OpName, Ops, TopicName, Topics } from '../../contract/contract';
-import type { ClusterRow } from '../../contract/features/cluster';
-import type { OpError } from '../../domain/session/access/errors';
-import type { EngineDeps, WorkerPort } from '../../engine/deps';
-import type { FromEngine, PatchMessage, TopicFilter } from '../../engine/protocol';
-import { startEngine } from '../../engine/start-engine';
-import { memoryAuditStore } from '../../engine/storage/audit-store';
-import { memoryDocumentStore } from '../../engine/storage/document-store';
-import { memoryInventoryStore } from '../../engine/storage/inventory-store';
-import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
-import { systemClock } from '../../engine/system-clock';
-import type { Result } from '../../lib/result';
-import { connectTransport } from '../../transport/connect';
-import { memoryKeyStore } from '../fakes/memory-key-store';
+import type { OpName, Ops, TopicName, Topics } from '#contract/contract.ts';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { EngineDeps, WorkerPort } from '#engine/deps.ts';
+import type { FromEngine, PatchMessage, TopicFilter } from '#engine/protocol.ts';
+import { startEngine } from '#engine/start-engine.ts';
+import { memoryAuditStore } from '#engine/storage/audit-store.ts';
+import { memoryDocumentStore } from '#engine/storage/document-store.ts';
+import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
+import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import type { Result } from '#lib/result.ts';
+import { connectTransport } from '#transport/connect.ts';
+import { memoryKeyStore } from '#testing/fakes/memory-key-store.ts';
 
 /** A page behind a real message channel, so that values that cannot be cloned fail here as they would in a browser. */
 export interface TestPage {

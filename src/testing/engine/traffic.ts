@@ -1,5 +1,5 @@
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
 
 /** Publishes to streams, one message at a time per stream, and records which messages were acknowledged. */
 export interface Writers {

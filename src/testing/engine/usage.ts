@@ -1,7 +1,7 @@
-import type { AccountList } from '../../domain/cluster/model/account-usage';
-import type { ClientList, ClientQuery } from '../../domain/cluster/model/client-list';
-import type { Result } from '../../lib/result';
-import type { TestPage } from './test-page';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import type { ClientList, ClientQuery } from '#domain/cluster/model/client-list.ts';
+import type { Result } from '#lib/result.ts';
+import type { TestPage } from './test-page.ts';
 
 export async function readClients(page: TestPage, query: ClientQuery): Promise<ClientList> {
   return valueOf(valueOf(await page.call('clients', query)));

@@ -1,15 +1,15 @@
-import './websocket';
+import './websocket.ts';
 import type { JetStreamManager, NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { Publication } from '../../domain/publishing/publish';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { CommandFactory } from '../../engine/deps';
-import { clientPage } from './client-page';
-import { operate } from './operate';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { Publication } from '#domain/publishing/publish.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { CommandFactory } from '#engine/deps.ts';
+import { clientPage } from './client-page.ts';
+import { operate } from './operate.ts';
 
 export const appStream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 

@@ -1,5 +1,5 @@
-import type { Clock } from '../../domain/base/clock';
-import { localMs, type LocalMs } from '../../domain/base/time';
+import type { Clock } from '#domain/base/clock.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
 
 /** A clock that moves only when the test advances it. */
 export interface FakeClock extends Clock {

@@ -1,9 +1,9 @@
-import type { Clock } from '../../domain/base/clock';
-import { localMs, type DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
-import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from '../../transport/link';
-import { Listeners } from '../../transport/listeners';
-import type { LinkProblem } from '../../transport/transport';
+import type { Clock } from '#domain/base/clock.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from '#transport/link.ts';
+import { Listeners } from '#transport/listeners.ts';
+import type { LinkProblem } from '#transport/transport.ts';
 
 /** A clock that moves only when the test advances it. */
 export class FakeLinkClock implements Clock {

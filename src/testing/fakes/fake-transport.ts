@@ -1,7 +1,7 @@
-import type { Clock } from '../../domain/base/clock';
-import type { ConnectionState } from '../../domain/replies/observation';
-import { err, ok, type Result } from '../../lib/result';
-import { subject as subjectOf, type Subject } from '../../transport/subject';
+import type { Clock } from '#domain/base/clock.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { subject as subjectOf, type Subject } from '#transport/subject.ts';
 import type {
   Gathered,
   GatherOptions,
@@ -9,10 +9,10 @@ import type {
   SubscriptionHandler,
   Transport,
   TransportError,
-} from '../../transport/transport';
-import { answer, type ScriptedEvent } from '../scripted-server/answer';
-import type { ScriptedCluster } from '../scripted-server/cluster';
-import { matches } from '../scripted-server/match';
+} from '#transport/transport.ts';
+import { answer, type ScriptedEvent } from '#testing/scripted-server/answer.ts';
+import type { ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import { matches } from '#testing/scripted-server/match.ts';
 
 /** A transport without a network: a simulated cluster responds immediately, and requests that it ignores time out. */
 export interface FakeTransport extends Transport {

@@ -1,4 +1,4 @@
-import type { KeyStore } from '../../engine/sign-in/key-store';
+import type { KeyStore } from '#engine/sign-in/key-store.ts';
 
 export function memoryKeyStore(): KeyStore {
   const kept = new Map<string, CryptoKey>();

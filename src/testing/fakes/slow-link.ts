@@ -1,10 +1,10 @@
-import type { Outgoing } from '../../transport/link';
-import { ReconnectingTransport } from '../../transport/reconnecting-transport';
-import { Reconnector } from '../../transport/reconnector';
-import { answer } from '../scripted-server/answer';
-import type { ScriptedCluster } from '../scripted-server/cluster';
-import type { FakeClock } from './fake-clock';
-import { FakeDial, FakeLink } from './fake-link';
+import type { Outgoing } from '#transport/link.ts';
+import { ReconnectingTransport } from '#transport/reconnecting-transport.ts';
+import { Reconnector } from '#transport/reconnector.ts';
+import { answer } from '#testing/scripted-server/answer.ts';
+import type { ScriptedCluster } from '#testing/scripted-server/cluster.ts';
+import type { FakeClock } from './fake-clock.ts';
+import { FakeDial, FakeLink } from './fake-link.ts';
 
 /** A link to the server `n1` of a simulated cluster, on which replies take time. All times are in ms. */
 class SlowLink extends FakeLink {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Msg, NatsConnection } from 'nats.ws';
-import { readProtobuf, writeProtobuf, type ProtobufFields, type ProtobufMessage } from '../../wire/streaming/protobuf';
+import { readProtobuf, writeProtobuf, type ProtobufFields, type ProtobufMessage } from '#wire/streaming/protobuf.ts';
 
 export interface SimulatedChannel {
   /** Ascending. The body of each message is `<channel> <sequence>`. */

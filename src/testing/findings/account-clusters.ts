@@ -1,4 +1,4 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 import {
   decode,
   encodeAccount,
@@ -10,10 +10,10 @@ import {
 } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser, fromPublic } from '@nats-io/nkeys';
 import { connect, credsAuthenticator, type ConnectionOptions, type NatsConnection } from 'nats.ws';
-import type { Accounts } from '../../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 
 export const passwordOf = (user: string) => ({ user, password: `of-${user}-in-this-test` });
 

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { Credentials } from '../../domain/session/access/credentials';
-import type { Thresholds } from '../../domain/session/installation/thresholds';
-import { anOperator, limitedAccounts, passwordOf, refuseAll, startWith } from './account-clusters';
-import { watchFindings } from './prove';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import { anOperator, limitedAccounts, passwordOf, refuseAll, startWith } from './account-clusters.ts';
+import { watchFindings } from './prove.ts';
 
 vi.setConfig({ maxConcurrency: 10 });
 

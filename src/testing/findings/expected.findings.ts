@@ -1,15 +1,15 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { fillDemo } from '../../../scripts/fixture/fill.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { createCommands } from '../../commands/create-commands';
-import type { ExpectedAsset } from '../../domain/actions/expected/rows';
-import { startupGracePeriod } from '../../domain/cluster/assembly/forget';
-import { askApp, createStream } from '../account-api';
-import { watchFindings } from './prove';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { fillDemo } from '#scripts/fixture/fill.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { ExpectedAsset } from '#domain/actions/expected/rows.ts';
+import { startupGracePeriod } from '#domain/cluster/assembly/forget.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { watchFindings } from './prove.ts';
 
 /** A read-only engine cannot save a list. */
 const withCommands = { commands: () => Promise.resolve(createCommands) };

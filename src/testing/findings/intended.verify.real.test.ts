@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { localMs } from '../../domain/base/time';
-import { isIntended, isProblem, type TriageRequest } from '../../domain/cluster/diagnosis/incident';
-import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
-import { metricsOf, renderMetrics } from '../../service/metrics/metrics';
-import { Announcer } from '../../service/webhook/announcer';
-import { Reports } from '../../service/webhook/reports';
-import { served } from '../levels/served';
-import { clientOf } from '../recipes/client';
-import { bareServers } from '../recipes/servers';
-import { temporaryFolder } from '../state-folder';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { localMs } from '#domain/base/time.ts';
+import { isIntended, isProblem, type TriageRequest } from '#domain/cluster/diagnosis/incident.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { metricsOf, renderMetrics } from '#service/metrics/metrics.ts';
+import { Announcer } from '#service/webhook/announcer.ts';
+import { Reports } from '#service/webhook/reports.ts';
+import { served } from '#testing/levels/served.ts';
+import { clientOf } from '#testing/recipes/client.ts';
+import { bareServers } from '#testing/recipes/servers.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
 
 const long = { timeout: 120_000, interval: 500 };
 const reports = new Reports({ url: () => '', tag: { id: 'test', label: null }, targetName: 'test' });

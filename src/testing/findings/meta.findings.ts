@@ -1,13 +1,13 @@
 import { afterEach, expect, it } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { Thresholds } from '../../domain/session/installation/thresholds';
-import { watchFindings } from './prove';
+import { startCluster, type Cluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { isProblem, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import { watchFindings } from './prove.ts';
 
 const timeout = 300_000;
 const cleanUps: (() => unknown)[] = [];

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { anOperator, startWith } from './account-clusters';
-import { watchFindings } from './prove';
+import { anOperator, startWith } from './account-clusters.ts';
+import { watchFindings } from './prove.ts';
 
 const day = 86_400;
 

@@ -1,13 +1,13 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect } from 'vitest';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import type { EngineDeps } from '../../engine/deps';
-import { statedTime } from '../stated-times';
-import { watchIncidents } from './watch-incidents';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding, Severity } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { statedTime } from '#testing/stated-times.ts';
+import { watchIncidents } from './watch-incidents.ts';
 
 /** One failure on real servers. */
 export interface Failure {

@@ -1,9 +1,9 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 
 interface Group {
   readonly leader?: string;

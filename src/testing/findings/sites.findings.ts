@@ -2,16 +2,16 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import { Relay } from '../../../scripts/cluster/relay.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { createCommands } from '../../commands/create-commands';
-import { isProblem } from '../../domain/cluster/diagnosis/incident';
-import { describeFinding } from '../../text/findings/finding-text';
-import { englishTranslator } from '../messages';
-import { watchFindings } from './prove';
-import { workClient } from './work-client';
+import { startCluster, type Cluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { Relay } from '#scripts/cluster/relay.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { isProblem } from '#domain/cluster/diagnosis/incident.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { watchFindings } from './prove.ts';
+import { workClient } from './work-client.ts';
 
 const three = { names: ['n1', 'n2', 'n3'] };
 const withCommands = { commands: () => Promise.resolve(createCommands) };

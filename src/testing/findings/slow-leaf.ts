@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
 
 const tickMs = 100;
 

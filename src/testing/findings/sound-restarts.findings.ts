@@ -1,10 +1,10 @@
 import { test } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { watchFindings } from './prove';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { watchFindings } from './prove.ts';
 
 /** Streams whose state a server does not simply read back from its messages. */
 const configs = {

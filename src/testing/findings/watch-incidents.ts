@@ -1,8 +1,8 @@
-import '../engine/websocket';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { EngineDeps } from '../../engine/deps';
-import { startTestPage } from '../engine/test-page';
+import '#testing/engine/websocket.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
 
 /** Connects an engine to a cluster as its system account user. Tests of either runner can use it. */
 export async function watchIncidents(cluster: Cluster, request: Partial<ConnectRequest>, deps: Partial<EngineDeps>) {

@@ -1,7 +1,7 @@
 import type { Msg } from 'nats.ws';
-import type { LoginName } from '../../../scripts/cluster/accounts.ts';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
+import type { LoginName } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { connectAs } from '#scripts/demo/client.ts';
 
 export const second = 1e9;
 

@@ -1,14 +1,14 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 import type { Msg } from 'nats.ws';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Severity } from '../../domain/cluster/diagnosis/finding';
-import { watchFindings } from './prove';
-import { startSlowLeaf } from './slow-leaf';
-import { monitor, second, workClient, type WorkClient } from './work-client';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Severity } from '#domain/cluster/diagnosis/finding.ts';
+import { watchFindings } from './prove.ts';
+import { startSlowLeaf } from './slow-leaf.ts';
+import { monitor, second, workClient, type WorkClient } from './work-client.ts';
 
 /** Periods of minutes are shortened. Those of a stall and of a missing subscriber are the defaults. */
 const thresholds = {

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { jetstream } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { expect, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { ConversionChoices, Handover } from '../../domain/handovers/handover';
-import type { HandoverPlan } from '../../domain/handovers/plan';
-import type { HandoverLab } from './lab';
-import { ask, readAll, Applications, workers, type Home, type ReadMessage } from './traffic';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ConversionChoices, Handover } from '#domain/handovers/handover.ts';
+import type { HandoverPlan } from '#domain/handovers/plan.ts';
+import type { HandoverLab } from './lab.ts';
+import { ask, readAll, Applications, workers, type Home, type ReadMessage } from './traffic.ts';
 
 type Settings = Pick<ConversionChoices, 'storage' | 'retention'>;
 

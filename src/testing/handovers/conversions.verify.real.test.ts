@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildGoWorker } from '../resend/applications';
-import { Conversion, type ConversionCase } from './conversion';
-import { startLab, type HandoverLab } from './lab';
+import { buildGoWorker } from '#testing/resend/applications.ts';
+import { Conversion, type ConversionCase } from './conversion.ts';
+import { startLab, type HandoverLab } from './lab.ts';
 
 /** With the oldest release line that offers it. */
 const conversions: readonly (readonly [string, number, ConversionCase])[] = [

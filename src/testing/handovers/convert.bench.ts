@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { run } from '../../../scripts/setup/run.ts';
-import { report } from '../bench-results';
-import { keyOf } from './conversion';
-import { startLab } from './lab';
-import { ask, Applications } from './traffic';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { run } from '#scripts/setup/run.ts';
+import { report } from '#testing/bench-results.ts';
+import { keyOf } from './conversion.ts';
+import { startLab } from './lab.ts';
+import { ask, Applications } from './traffic.ts';
 
 const messageBytes = 4000;
 

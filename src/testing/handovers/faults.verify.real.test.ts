@@ -1,17 +1,17 @@
 import { jetstream } from '@nats-io/jetstream';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { conversionSteps } from '../../domain/handovers/course';
-import { Launcher } from '../findings/launcher';
-import { buildGoWorker } from '../resend/applications';
-import { temporaryFolder } from '../state-folder';
-import { Conversion, type ConversionCase } from './conversion';
-import { killServiceAt, resumed, startWatchedLab, three } from './interruptions';
-import { startLab, type HandoverLab } from './lab';
-import { useSmallDisks } from './small-disks';
-import { ask, readAll } from './traffic';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { conversionSteps } from '#domain/handovers/course.ts';
+import { Launcher } from '#testing/findings/launcher.ts';
+import { buildGoWorker } from '#testing/resend/applications.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { Conversion, type ConversionCase } from './conversion.ts';
+import { killServiceAt, resumed, startWatchedLab, three } from './interruptions.ts';
+import { startLab, type HandoverLab } from './lab.ts';
+import { useSmallDisks } from './small-disks.ts';
+import { ask, readAll } from './traffic.ts';
 
 const ways = {
   'a mirror': { one: { to: { storage: 'memory' } }, steps: conversionSteps('mirror', 2) },

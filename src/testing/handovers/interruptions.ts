@@ -1,11 +1,11 @@
 /** Interrupts a conversion at a chosen step, and lets it go on. */
 import { expect } from 'vitest';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { HandoverChoices } from '../../domain/handovers/handover';
-import { connectNatsJs } from '../resend/applications';
-import { keyOf } from './conversion';
-import { startLab, type HandoverLab } from './lab';
-import { ask } from './traffic';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { HandoverChoices } from '#domain/handovers/handover.ts';
+import { connectNatsJs } from '#testing/resend/applications.ts';
+import { keyOf } from './conversion.ts';
+import { startLab, type HandoverLab } from './lab.ts';
+import { ask } from './traffic.ts';
 
 export const three = { names: ['n1', 'n2', 'n3'] };
 

@@ -1,10 +1,10 @@
 import { jetstream } from '@nats-io/jetstream';
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { connectNatsJs } from '../resend/applications';
-import { keyOf } from './conversion';
-import { startLab } from './lab';
-import { ask } from './traffic';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { connectNatsJs } from '#testing/resend/applications.ts';
+import { keyOf } from './conversion.ts';
+import { startLab } from './lab.ts';
+import { ask } from './traffic.ts';
 
 it(
   'converts a leaf node’s stream with large messages, and does not close its link',

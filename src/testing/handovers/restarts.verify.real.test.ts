@@ -1,14 +1,14 @@
 /** A server that is down or restarts during a conversion can be reported as current, although its replica lacks messages. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { ReplicaLab } from '../findings/replica-lab';
-import { buildGoWorker } from '../resend/applications';
-import { Conversion, keyOf } from './conversion';
-import { killServiceAt, resumed, startWatchedLab } from './interruptions';
-import type { HandoverLab } from './lab';
-import { ask, readAll } from './traffic';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { ReplicaLab } from '#testing/findings/replica-lab.ts';
+import { buildGoWorker } from '#testing/resend/applications.ts';
+import { Conversion, keyOf } from './conversion.ts';
+import { killServiceAt, resumed, startWatchedLab } from './interruptions.ts';
+import type { HandoverLab } from './lab.ts';
+import { ask, readAll } from './traffic.ts';
 
 interface Jsz {
   account_details: { stream_detail?: { name: string; state: { first_seq: number } }[] }[];

@@ -1,8 +1,8 @@
 /** Streams that respond to the requests of a handover as servers do. */
-import { serverMs } from '../../domain/base/time';
-import type { JsonObject } from '../../domain/config/schema/write';
-import { textsIn } from '../../domain/handovers/settings';
-import { err, ok } from '../../lib/result';
+import { serverMs } from '#domain/base/time.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { textsIn } from '#domain/handovers/settings.ts';
+import { err, ok } from '#lib/result.ts';
 
 /** Requests change this object. */
 export interface ScriptedStreams {

@@ -1,11 +1,11 @@
 import { jetstream } from '@nats-io/jetstream';
 import { expect, it } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { HandoverChoices } from '../../domain/handovers/handover';
-import { connectNatsJs } from '../resend/applications';
-import { keyOf } from './conversion';
-import { startLab } from './lab';
-import { ask, readAll, Applications } from './traffic';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { HandoverChoices } from '#domain/handovers/handover.ts';
+import { connectNatsJs } from '#testing/resend/applications.ts';
+import { keyOf } from './conversion.ts';
+import { startLab } from './lab.ts';
+import { ask, readAll, Applications } from './traffic.ts';
 
 const east = ['leaf1a', 'leaf1b', 'leaf1c'];
 const [origin, mirror] = [keyOf('ORDERS', 'APP', 'edge1'), keyOf('STANDBY', 'APP', 'hub')];

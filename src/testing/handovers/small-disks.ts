@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, onTestFinished } from 'vitest';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import type { Launcher } from '../findings/launcher';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { Launcher } from '#testing/findings/launcher.ts';
 
 /** Moves each server's data to a disk of this size, which outlasts its restarts. Returns a function that enlarges them. */
 export async function useSmallDisks(cluster: Cluster, launcher: Launcher, mebibytes: number) {

@@ -2,10 +2,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
-import type { LoginName } from '../../../scripts/cluster/accounts.ts';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectNatsJs, startWorker, type WorkerApplication, type WorkerKind } from '../resend/applications';
+import type { LoginName } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectNatsJs, startWorker, type WorkerApplication, type WorkerKind } from '#testing/resend/applications.ts';
 
 /** Where applications connect, and the stream that they use there. */
 export interface Home {

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { size } from '../../../scripts/test/sizes.ts';
-import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
-import { EchoModule } from '../../engine/modules/echo/module';
-import { serveCluster } from '../monitored-cluster';
-import { clientOf } from '../recipes/client';
-import { bareServers } from '../recipes/servers';
-import { served, type Served } from './served';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { size } from '#scripts/test/sizes.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { EchoModule } from '#engine/modules/echo/module.ts';
+import { serveCluster } from '#testing/monitored-cluster.ts';
+import { clientOf } from '#testing/recipes/client.ts';
+import { bareServers } from '#testing/recipes/servers.ts';
+import { served, type Served } from './served.ts';
 
 const accountsWith = (subscriptions: number, jetstream = 'enabled') => `accounts {
   "$SYS" { users: [ { user: admin, password: p } ], limits: { max_subscriptions: ${subscriptions} }

@@ -1,17 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Accounts } from '../../../scripts/cluster/accounts.ts';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { serverName } from '../../domain/base/ids';
-import { replicaBytes } from '../../domain/cluster/model/replica-size';
-import { ClusterModule } from '../../engine/modules/cluster/module';
-import { report } from '../bench-results';
-import { leaderOf } from '../engine/operate';
-import { served, type Served } from './served';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import { ClusterModule } from '#engine/modules/cluster/module.ts';
+import { report } from '#testing/bench-results.ts';
+import { leaderOf } from '#testing/engine/operate.ts';
+import { served, type Served } from './served.ts';
 
 const text = `accounts {
   "$SYS" { users: [ { user: admin, password: p } ] }

@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { Knowledge } from '../../domain/actions/expected/knowledge';
-import { clientOf } from '../recipes/client';
-import { bareServers } from '../recipes/servers';
-import { served } from './served';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { Knowledge } from '#domain/actions/expected/knowledge.ts';
+import { clientOf } from '#testing/recipes/client.ts';
+import { bareServers } from '#testing/recipes/servers.ts';
+import { served } from './served.ts';
 
 it('tells an ordinary user that a restart has lost a stream', async () => {
   const [server] = await bareServers(newestLine, 1);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { serverName } from '../../domain/base/ids';
-import { clientOf } from '../recipes/client';
-import { bareServers } from '../recipes/servers';
-import { served } from './served';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { clientOf } from '#testing/recipes/client.ts';
+import { bareServers } from '#testing/recipes/servers.ts';
+import { served } from './served.ts';
 
 const count = 3000;
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { serveCluster } from '../monitored-cluster';
-import { clientOf } from '../recipes/client';
-import { bareServers, type BareServer } from '../recipes/servers';
-import { temporaryFolder } from '../state-folder';
-import { served } from './served';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { serveCluster } from '#testing/monitored-cluster.ts';
+import { clientOf } from '#testing/recipes/client.ts';
+import { bareServers, type BareServer } from '#testing/recipes/servers.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { served } from './served.ts';
 
 const at = ({ place }: BareServer) => ({ server: `127.0.0.1:${place.ports.client}` });
 const as = (user: string) => ({ NATS_USER: user, NATS_PASSWORD: 'p' });

@@ -1,8 +1,8 @@
 import { expect, vi } from 'vitest';
-import type { Command } from '../../domain/actions/commands/command';
-import { accountId, domainName } from '../../domain/base/ids';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { serveCluster } from '../monitored-cluster';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { serveCluster } from '#testing/monitored-cluster.ts';
 
 /** A cluster as the service holds it, with what its pages would ask. */
 export async function served(...args: Parameters<typeof serveCluster>) {

@@ -1,7 +1,7 @@
 /** The publisher and the workers of a case. They write down what the servers acknowledged. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Msg } from 'nats.ws';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import {
   placementOn,
   readerSettings,
@@ -11,11 +11,11 @@ import {
   type SceneConsumer,
   type StreamScene,
   type Topic,
-} from './case';
-import { originOf } from './edits';
-import type { NotedDelivery, ApplicationLog } from './evidence';
-import type { Oracle } from './oracle';
-import type { PlanWorld } from './world';
+} from './case.ts';
+import { originOf } from './edits.ts';
+import type { NotedDelivery, ApplicationLog } from './evidence.ts';
+import type { Oracle } from './oracle.ts';
+import type { PlanWorld } from './world.ts';
 
 /** In ms. The traffic slows down, so that a long round does not fill its streams. */
 const firstPause = 300;

@@ -1,6 +1,6 @@
 /** A card makes a random case of one action, or of one setting. Rounds deal them from a shuffled deck. */
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import type { Random } from '../asset-config/random';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import type { Random } from '#testing/asset-config/random.ts';
 import {
   randomScene,
   topics,
@@ -10,8 +10,8 @@ import {
   type StreamScene,
   type Settings,
   type Wish,
-} from './case';
-import { consumerEdits, otherSize, pinning, streamEdits, type Edit } from './edits';
+} from './case.ts';
+import { consumerEdits, otherSize, pinning, streamEdits, type Edit } from './edits.ts';
 
 export type Card = (random: Random, name: string, line: string) => Omit<PlanCase, 'headStart'>;
 

@@ -1,7 +1,7 @@
 /** A case as plain data: a stream, what its application has done with it, and what an operator wants. */
-import type { CommandKind } from '../../domain/actions/commands/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { Random } from '../asset-config/random';
+import type { CommandKind } from '#domain/actions/commands/command.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Random } from '#testing/asset-config/random.ts';
 
 export const servers = ['n1', 'n2', 'n3', 'n4'] as const;
 /** The last token of each message's subject. */

@@ -1,8 +1,8 @@
 /** An edit of each setting that can be edited, with values that remove data where the setting can. */
-import type { ConsumerField } from '../../domain/config/consumer/fields';
-import type { StreamField } from '../../domain/config/stream/fields';
-import type { Random } from '../asset-config/random';
-import { hour, messageBytes, second, victim, type Needs, type StreamScene, type Settings } from './case';
+import type { ConsumerField } from '#domain/config/consumer/fields.ts';
+import type { StreamField } from '#domain/config/stream/fields.ts';
+import type { Random } from '#testing/asset-config/random.ts';
+import { hour, messageBytes, second, victim, type Needs, type StreamScene, type Settings } from './case.ts';
 
 export interface Edit {
   readonly change: (scene: StreamScene, random: Random) => Settings;

@@ -1,6 +1,6 @@
 /** All that the judge knows of a case, as plain data. Times are Unix milliseconds. */
-import type { Outcome, Plan } from '../../domain/actions/commands/command';
-import type { PlanCase, Fate, Settings, Topic } from './case';
+import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { PlanCase, Fate, Settings, Topic } from './case.ts';
 
 export interface SentMessage {
   /** Its place in the order of publishing, which is also in its body. */

@@ -1,11 +1,11 @@
 /** Kills servers at the moments that a round's fault asks for. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { tagsOf, victim } from './case';
-import type { Kill } from './evidence';
-import type { Round } from './rounds';
-import { survivor, type PlanWorld } from './world';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { tagsOf, victim } from './case.ts';
+import type { Kill } from './evidence.ts';
+import type { Round } from './rounds.ts';
+import { survivor, type PlanWorld } from './world.ts';
 
 export class Faults {
   kill: Kill | null = null;

@@ -3,15 +3,15 @@ import { setMaxListeners } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { cacheDirectory } from '../../../scripts/setup/run.ts';
-import { createCommands } from '../../commands/create-commands';
-import { prove } from '../proofs';
-import { isHandover } from './case';
-import type { Evidence } from './evidence';
-import { playRound, type Trial } from './play';
-import { dealHandovers, dealRounds, type Round } from './rounds';
-import { counted, describeBreaches, gapsIn, resultOf, tableOf } from './tally';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { cacheDirectory } from '#scripts/setup/run.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { prove } from '#testing/proofs.ts';
+import { isHandover } from './case.ts';
+import type { Evidence } from './evidence.ts';
+import { playRound, type Trial } from './play.ts';
+import { dealHandovers, dealRounds, type Round } from './rounds.ts';
+import { counted, describeBreaches, gapsIn, resultOf, tableOf } from './tally.ts';
 
 /** `vitest.config.ts` has a project for each line, so that each has a process of its own. */
 const line = process.env['CONCLAVE_PLAN_LINE'] as Line;

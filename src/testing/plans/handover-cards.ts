@@ -1,8 +1,8 @@
 /** The cards for conversions and failovers. */
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import type { Random } from '../asset-config/random';
-import { times, type Card } from './cards';
-import { randomScene, type Retention, type StreamScene } from './case';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import type { Random } from '#testing/asset-config/random.ts';
+import { times, type Card } from './cards.ts';
+import { randomScene, type Retention, type StreamScene } from './case.ts';
 
 /** On a work queue, each consumer acknowledges every message, and has its subjects to itself. */
 function fitsQueue({ readers }: StreamScene): boolean {

@@ -1,14 +1,14 @@
 /** Takes a conversion, a failover or the return of an origin through its plan to the outcome, with the service's code. */
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { Outcome } from '../../domain/actions/commands/command';
-import { controlsOf, currentLeg, whereabouts } from '../../domain/handovers/course';
-import { streamPlace } from '../../domain/base/ids';
-import type { Handover, HandoverChoices, HandoverControl } from '../../domain/handovers/handover';
-import type { HandoverPlan } from '../../domain/handovers/plan';
-import { valueOf } from '../nats-home';
-import { keysOf, streamSettings, type HandoverWish, type PlanCase } from './case';
-import type { JudgedPlan, Planned } from './evidence';
-import type { OpenConclave, PlanWorld } from './world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import { controlsOf, currentLeg, whereabouts } from '#domain/handovers/course.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { Handover, HandoverChoices, HandoverControl } from '#domain/handovers/handover.ts';
+import type { HandoverPlan } from '#domain/handovers/plan.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { keysOf, streamSettings, type HandoverWish, type PlanCase } from './case.ts';
+import type { JudgedPlan, Planned } from './evidence.ts';
+import type { OpenConclave, PlanWorld } from './world.ts';
 
 /** In ms. Conclave has to see the account's user, a new mirror and its link first, and each step outlasts a restart. */
 const [planWithin, restWithin] = [60_000, 180_000];

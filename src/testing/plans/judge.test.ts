@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { NotVerifiedReason, Outcome } from '../../domain/actions/commands/command';
-import { keysOf, second, streamSettings, type PlanCase, type Fate, type Settings, type Wish } from './case';
-import type { NotedDelivery, Evidence, Kill, ReportedPosition, Replica } from './evidence';
-import { judge } from './judge';
-import { reasonOfKill } from './kill-losses';
+import type { NotVerifiedReason, Outcome } from '#domain/actions/commands/command.ts';
+import { keysOf, second, streamSettings, type PlanCase, type Fate, type Settings, type Wish } from './case.ts';
+import type { NotedDelivery, Evidence, Kill, ReportedPosition, Replica } from './evidence.ts';
+import { judge } from './judge.ts';
+import { reasonOfKill } from './kill-losses.ts';
 
 const verified: Outcome = { kind: 'verified', result: { kind: 'done' }, tookMs: 1 };
 const notVerified = (reason: NotVerifiedReason): Outcome => ({ kind: 'notVerified', reason });

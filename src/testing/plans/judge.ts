@@ -1,9 +1,9 @@
 /** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
-import { isHandover, keysOf, streamChangeOf, streamSettings, type Settings, type Wish } from './case';
-import { wasSent, type Evidence, type FoundLoss } from './evidence';
-import { holdersOf, reasonOfKill, wasOnlyInKilledMemory } from './kill-losses';
-import { goneMessages, listed, lossesIn } from './losses';
-import { isRemovedByChange } from './removal-rules';
+import { isHandover, keysOf, streamChangeOf, streamSettings, type Settings, type Wish } from './case.ts';
+import { wasSent, type Evidence, type FoundLoss } from './evidence.ts';
+import { holdersOf, reasonOfKill, wasOnlyInKilledMemory } from './kill-losses.ts';
+import { goneMessages, listed, lossesIn } from './losses.ts';
+import { isRemovedByChange } from './removal-rules.ts';
 
 export interface Breach {
   readonly rule: 'unnamedLoss' | 'verifiedAfterLoss' | 'tooMany' | 'tooFew' | 'falseAlarm' | 'configuration';

@@ -1,6 +1,6 @@
 /** What a kill loses by itself, whatever Conclave does. Each reason is as narrow as the servers' guarantees. */
-import { isHandover, type PlanCase, type Wish } from './case';
-import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence';
+import { isHandover, type PlanCase, type Wish } from './case.ts';
+import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence.ts';
 
 export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastSentAt = 0 }: FoundLoss): string | null {
   const { kill, case: scene, before, after } = evidence;

@@ -1,7 +1,7 @@
 /** What has disappeared from a stream and its consumers that neither a rule of the servers nor traffic explains. */
-import type { SceneConsumer } from './case';
-import { wasSent, type Evidence, type FoundLoss, type ReportedPosition, type SentMessage } from './evidence';
-import { mayBeRemoved, stateOf } from './removal-rules';
+import type { SceneConsumer } from './case.ts';
+import { wasSent, type Evidence, type FoundLoss, type ReportedPosition, type SentMessage } from './evidence.ts';
+import { mayBeRemoved, stateOf } from './removal-rules.ts';
 
 /** The acknowledged messages that were stored when the plan was made or came later, and that no client can read. */
 export function goneMessages({ ledger, before, after, firstOfTraffic }: Evidence): readonly SentMessage[] {

@@ -1,11 +1,11 @@
 /** Turns a case's wish into Conclave's command, and takes it through the plan to the outcome. */
 import { Events } from 'nats.ws';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { rescueChecks, type Command, type Plan } from '../../domain/actions/commands/command';
-import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
-import { serverName } from '../../domain/base/ids';
-import { serverMs } from '../../domain/base/time';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { rescueChecks, type Command, type Plan } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
 import {
   account,
   domain,
@@ -16,11 +16,11 @@ import {
   victim,
   type CommandWish,
   type PlanCase,
-} from './case';
-import type { Planned } from './evidence';
-import { planHandover } from './handovers';
-import { backUpAndDelete } from './restore';
-import type { OpenConclave, PlanWorld } from './world';
+} from './case.ts';
+import type { Planned } from './evidence.ts';
+import { planHandover } from './handovers.ts';
+import { backUpAndDelete } from './restore.ts';
+import type { OpenConclave, PlanWorld } from './world.ts';
 
 /** Refusals that only mean that Conclave has not yet seen what the round has done. */
 const unseen: readonly RefusalReason[] = [

@@ -1,9 +1,9 @@
 /** Reads what the servers hold, without any of Conclave's code: replicas by HTTP, and messages as a client. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { idOf } from './application';
-import type { Settings } from './case';
-import type { Reading, Replica } from './evidence';
-import { streamNotFound, type PlanWorld } from './world';
+import { idOf } from './application.ts';
+import type { Settings } from './case.ts';
+import type { Reading, Replica } from './evidence.ts';
+import { streamNotFound, type PlanWorld } from './world.ts';
 
 interface Jsz {
   readonly account_details?: readonly { readonly stream_detail?: readonly StreamDetail[] }[];

@@ -1,17 +1,17 @@
 /** Plays one round on a new cluster: set up, plan, run under traffic and the fault, come to rest, judge. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { CommandFactory } from '../../engine/deps';
-import { Application } from './application';
-import type { PlanCase } from './case';
-import type { Evidence, Reading } from './evidence';
-import { Faults } from './faults';
-import { judge, unfinishedCopy, type PlanVerdict } from './judge';
-import { planCase } from './operator';
-import { Oracle } from './oracle';
-import type { Round } from './rounds';
-import { openConclave, startWorld, type PlanWorld } from './world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { CommandFactory } from '#engine/deps.ts';
+import { Application } from './application.ts';
+import type { PlanCase } from './case.ts';
+import type { Evidence, Reading } from './evidence.ts';
+import { Faults } from './faults.ts';
+import { judge, unfinishedCopy, type PlanVerdict } from './judge.ts';
+import { planCase } from './operator.ts';
+import { Oracle } from './oracle.ts';
+import type { Round } from './rounds.ts';
+import { openConclave, startWorld, type PlanWorld } from './world.ts';
 
 export interface Trial {
   readonly evidence: Evidence;

@@ -7,9 +7,9 @@ import {
   streamSettings,
   type SceneConsumer,
   type Settings,
-} from './case';
-import { wasSent, type Evidence, type SentMessage } from './evidence';
-import { wasOnlyInKilledMemory } from './kill-losses';
+} from './case.ts';
+import { wasSent, type Evidence, type SentMessage } from './evidence.ts';
+import { wasOnlyInKilledMemory } from './kill-losses.ts';
 
 /** `plan`: as if the change had been made the moment it was planned. `end`: with the traffic and the time since. */
 export type Horizon = 'plan' | 'end';

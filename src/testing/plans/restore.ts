@@ -1,11 +1,11 @@
 /** A restore is the one action that a job sends, with the data of a backup. */
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { restoreCommand, restoreDraftOf } from '../../domain/backups/restore-draft';
-import type { Outcome, Plan } from '../../domain/actions/commands/command';
-import { ended, follow } from '../engine/client-page';
-import type { TestPage } from '../engine/test-page';
-import { account, domain, keysOf } from './case';
-import { streamNotFound, type OpenConclave, type PlanWorld } from './world';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { restoreCommand, restoreDraftOf } from '#domain/backups/restore-draft.ts';
+import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { ended, follow } from '#testing/engine/client-page.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { account, domain, keysOf } from './case.ts';
+import { streamNotFound, type OpenConclave, type PlanWorld } from './world.ts';
 
 /** In ms. */
 const startWithin = 60_000;

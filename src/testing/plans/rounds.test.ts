@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { CommandKind } from '../../domain/actions/commands/command';
-import { consumerFields } from '../../domain/config/consumer/fields';
-import type { ConfigFields } from '../../domain/config/schema/field';
-import { streamFields } from '../../domain/config/stream/fields';
-import { dealHandovers, dealRounds } from './rounds';
+import type { CommandKind } from '#domain/actions/commands/command.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { dealHandovers, dealRounds } from './rounds.ts';
 
 /** The compiler asks for each new action here. */
 const actions: Record<CommandKind, true> = {

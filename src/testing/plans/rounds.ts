@@ -1,9 +1,9 @@
 /** Deals the cases of a seed into rounds. A round has a cluster of its own, on which its cases run side by side. */
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import { Random } from '../asset-config/random';
-import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards';
-import { shuffled, type Needs, type PlanCase, type PlainKind } from './case';
-import { handoverCards } from './handover-cards';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { Random } from '#testing/asset-config/random.ts';
+import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards.ts';
+import { shuffled, type Needs, type PlanCase, type PlainKind } from './case.ts';
+import { handoverCards } from './handover-cards.ts';
 
 /**
  * - `crash`: a server is killed just after the requests, and started again with its disk.

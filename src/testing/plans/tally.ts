@@ -1,8 +1,8 @@
 /** What became of the cases of a run, so that a run of nothing but refusals cannot pass. */
-import { summarizeOutcome } from '../proofs';
-import { isHandover } from './case';
-import { wasSent, type Evidence } from './evidence';
-import type { Trial } from './play';
+import { summarizeOutcome } from '#testing/proofs.ts';
+import { isHandover } from './case.ts';
+import { wasSent, type Evidence } from './evidence.ts';
+import type { Trial } from './play.ts';
 
 export function resultOf({ plan, outcome, case: one }: Evidence): string {
   if (outcome?.kind === 'failed' && isHandover(one.wish)) return outcome.description;

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { systemUserRecipe, type Setup } from '../../domain/session/access/recipes';
-import { hashPlaceholder } from '../../domain/session/access/snippet';
-import { helmConfig } from '../helm-config';
-import { askAs, clientOf, streamOf, type ClientLogin } from './client';
-import { bareServers, type BareServer } from './servers';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { systemUserRecipe, type Setup } from '#domain/session/access/recipes.ts';
+import { hashPlaceholder } from '#domain/session/access/snippet.ts';
+import { helmConfig } from '#testing/helm-config.ts';
+import { askAs, clientOf, streamOf, type ClientLogin } from './client.ts';
+import { bareServers, type BareServer } from './servers.ts';
 
 export const app = { user: 'app', pass: 'of-app-in-this-test' };
 export const token = { auth_token: 'token-of-this-test' };

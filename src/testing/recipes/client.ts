@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import { fromSeed } from '@nats-io/nkeys';
 import { expect, onTestFinished } from 'vitest';
-import type { BareServer } from './servers';
+import type { BareServer } from './servers.ts';
 
 /** The fields of a CONNECT, in any combination. `seed` signs the server's nonce. */
 export type ClientLogin = Readonly<Partial<Record<'user' | 'pass' | 'auth_token' | 'jwt' | 'seed', string>>>;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
-import { requestOwnUser } from '../../collect/access/own-user';
-import { setupOf } from '../../domain/session/access/recipes';
-import { dialTarget, natsHome, valueOf } from '../nats-home';
-import { app, expectReloadIsEnough, filledRecipe, reloadCases, token, withAccounts, withToken } from './cases';
-import { bareServers } from './servers';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import { setupOf } from '#domain/session/access/recipes.ts';
+import { dialTarget, natsHome, valueOf } from '#testing/nats-home.ts';
+import { app, expectReloadIsEnough, filledRecipe, reloadCases, token, withAccounts, withToken } from './cases.ts';
+import { bareServers } from './servers.ts';
 
 it.each(reloadCases)('a reload adds a system user to $name', (one) => expectReloadIsEnough(newestLine, 1, one));
 

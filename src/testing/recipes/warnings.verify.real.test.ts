@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { accountId } from '../../domain/base/ids';
-import { monitoringRecipe, systemUserRecipe } from '../../domain/session/access/recipes';
-import { accessSnippet, hashPlaceholder } from '../../domain/session/access/snippet';
-import { problemConfig } from '../../pages/connect/problem-config';
-import { app, filledRecipe, system, token, withAccounts, withToken } from './cases';
-import { askAs, clientOf, streamOf, type ClientLogin } from './client';
-import { bareServers } from './servers';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { monitoringRecipe, systemUserRecipe } from '#domain/session/access/recipes.ts';
+import { accessSnippet, hashPlaceholder } from '#domain/session/access/snippet.ts';
+import { problemConfig } from '#pages/connect/problem-config.ts';
+import { app, filledRecipe, system, token, withAccounts, withToken } from './cases.ts';
+import { askAs, clientOf, streamOf, type ClientLogin } from './client.ts';
+import { bareServers } from './servers.ts';
 
 const page = { origin: 'http://localhost', secure: false, inboxPrefix: null, url: '', signed: false };
 const example = readFileSync('docs/operate/examples/accounts.conf', 'utf8').replace(/\$\w+_PASSWORD/g, app.pass);

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { backUp } from './backup';
-import { bothLines, each, fill, hasLost, type Rehearsal } from './rehearsal';
-import type { Operator } from './operator';
-import type { Stage } from './stage';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { backUp } from './backup.ts';
+import { bothLines, each, fill, hasLost, type Rehearsal } from './rehearsal.ts';
+import type { Operator } from './operator.ts';
+import type { Stage } from './stage.ts';
 
 const five = () => ({ names: ['n1', 'n2', 'n3', 'n4', 'n5'] });
 

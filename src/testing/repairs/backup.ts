@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { restoreCommand, restoreDraftOf } from '../../domain/backups/restore-draft';
-import { streamPlace } from '../../domain/base/ids';
-import { clientPage, ended, follow } from '../engine/client-page';
-import type { Operator } from './operator';
-import type { Stage } from './stage';
+import { restoreCommand, restoreDraftOf } from '#domain/backups/restore-draft.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { clientPage, ended, follow } from '#testing/engine/client-page.ts';
+import type { Operator } from './operator.ts';
+import type { Stage } from './stage.ts';
 
 /** Backs up `S` through Conclave. Returns what its Restore page does with that file. */
 export async function backUp({ cluster }: Stage, { page, stream, permitted }: Operator) {

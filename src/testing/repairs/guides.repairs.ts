@@ -1,18 +1,18 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 // Loaded now, so that no rehearsal has to wait for the rules to be compiled.
-import '../../engine/modules/diagnosis/module';
+import '#engine/modules/diagnosis/module.ts';
 import { afterAll, it, vi } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
-import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
-import type { EngineDeps } from '../../engine/deps';
-import { leaderlessLonger } from '../leaderless';
-import { availabilityRehearsals } from './availability';
-import { metaRehearsals } from './meta';
-import { openConclave } from './operator';
-import { fill } from './rehearsal';
-import { replicaRehearsals } from './replicas';
-import { Stage } from './stage';
-import { workRehearsals } from './work';
+import { createCommands } from '#commands/create-commands.ts';
+import { rescueAfter } from '#domain/actions/rules/meta-rescue.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { leaderlessLonger } from '#testing/leaderless.ts';
+import { availabilityRehearsals } from './availability.ts';
+import { metaRehearsals } from './meta.ts';
+import { openConclave } from './operator.ts';
+import { fill } from './rehearsal.ts';
+import { replicaRehearsals } from './replicas.ts';
+import { Stage } from './stage.ts';
+import { workRehearsals } from './work.ts';
 
 // A rehearsal mostly waits for elections and for rules.
 vi.setConfig({ maxConcurrency: 6 });

@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { peerIdOf } from '../../domain/cluster/raft/peer-id';
-import { serverName } from '../../domain/base/ids';
-import { bothLines, each, fill, hasLost, type Rehearsal } from './rehearsal';
-import type { Stage } from './stage';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { bothLines, each, fill, hasLost, type Rehearsal } from './rehearsal.ts';
+import type { Stage } from './stage.ts';
 
 interface Jsz {
   readonly meta_cluster: { readonly leader?: string };

@@ -1,16 +1,16 @@
 import { expect } from 'vitest';
-import { rescueChecks, type Command, type CommandKind } from '../../domain/actions/commands/command';
-import { nextRepairStep, type RepairWay } from '../../domain/actions/rules/repair';
-import { domainName } from '../../domain/base/ids';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { EngineDeps } from '../../engine/deps';
-import { guides } from '../../text/findings/guides/guides';
-import { operate } from '../engine/operate';
-import { watchFindings } from '../findings/prove';
-import type { Stage } from './stage';
+import { rescueChecks, type Command, type CommandKind } from '#domain/actions/commands/command.ts';
+import { nextRepairStep, type RepairWay } from '#domain/actions/rules/repair.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { isProblem, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { EngineDeps } from '#engine/deps.ts';
+import { guides } from '#text/findings/guides/guides.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { watchFindings } from '#testing/findings/prove.ts';
+import type { Stage } from './stage.ts';
 
 const thresholds = {
   'restart-grace': 0,

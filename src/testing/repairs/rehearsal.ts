@@ -1,8 +1,8 @@
-import type { ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Operator } from './operator';
-import type { Stage } from './stage';
+import type { ClusterOptions } from '#scripts/cluster/cluster.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Operator } from './operator.ts';
+import type { Stage } from './stage.ts';
 
 /** One way through one guide, from a healthy stream `S` through its failure to a healthy cluster. */
 export interface Rehearsal {

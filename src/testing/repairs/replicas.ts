@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { request } from '../../../scripts/cluster/request.ts';
-import { Launcher } from '../findings/launcher';
-import { smallBlocks } from '../findings/replica-lab';
+import { request } from '#scripts/cluster/request.ts';
+import { Launcher } from '#testing/findings/launcher.ts';
+import { smallBlocks } from '#testing/findings/replica-lab.ts';
 import { join } from 'node:path';
-import { bothLines, fill, type Rehearsal } from './rehearsal';
-import type { Stage } from './stage';
+import { bothLines, fill, type Rehearsal } from './rehearsal.ts';
+import type { Stage } from './stage.ts';
 
 /** Each version has its own way to drop a replica that no server can take over. */
 async function dropReplica({ cluster, lab, line }: Stage): Promise<void> {

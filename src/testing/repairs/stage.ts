@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { headers, type NatsConnection } from 'nats.ws';
 import { expect } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { operate } from '../engine/operate';
-import { ReplicaLab } from '../findings/replica-lab';
+import { startCluster, type Cluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { ReplicaLab } from '#testing/findings/replica-lab.ts';
 
 /** Each message can be told from its sequence alone. */
 const bodyOf = (sequence: number) => String(sequence).padEnd(1000, '.');

@@ -2,14 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Msg } from 'nats.ws';
 import { expect } from 'vitest';
-import { demoAccounts } from '../../../scripts/cluster/accounts.ts';
-import { request } from '../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { streamKey, streamName, streamPlace } from '../../domain/base/ids';
-import { second } from '../findings/work-client';
-import { bothLines, fill, messages, type Rehearsal } from './rehearsal';
-import type { Stage } from './stage';
+import { demoAccounts } from '#scripts/cluster/accounts.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
+import { second } from '#testing/findings/work-client.ts';
+import { bothLines, fill, messages, type Rehearsal } from './rehearsal.ts';
+import type { Stage } from './stage.ts';
 
 const passwords = { admin: 'admin', app: 'app', orders: 'orders', observer: 'observer' };
 

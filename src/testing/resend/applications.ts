@@ -5,13 +5,13 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { jetstream, type ConsumerMessages, type JsMsg } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import type { LoginName } from '../../../scripts/cluster/accounts.ts';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { fingerprint } from '../../../scripts/setup/checkout.ts';
-import { buildWithGo } from '../../../scripts/setup/go.ts';
-import { cacheDirectory, programFile, root } from '../../../scripts/setup/run.ts';
+import type { LoginName } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { fingerprint } from '#scripts/setup/checkout.ts';
+import { buildWithGo } from '#scripts/setup/go.ts';
+import { cacheDirectory, programFile, root } from '#scripts/setup/run.ts';
 
 type SharedStyle = 'consume' | 'consume singly' | 'iterate' | 'push' | 'next' | 'fetch';
 

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
-import { buildGoWorker, connectNatsJs, type WorkerKind } from './applications';
-import { firstLeader, Outage, type OutageCase } from './outage';
-import { startServedCluster, type ResendLab } from './served-cluster';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { buildGoWorker, connectNatsJs, type WorkerKind } from './applications.ts';
+import { firstLeader, Outage, type OutageCase } from './outage.ts';
+import { startServedCluster, type ResendLab } from './served-cluster.ts';
 
 const go = { pull: { library: 'nats.go', style: 'consume' }, push: { library: 'nats.go', style: 'push' } } as const;
 const js = { pull: { library: 'nats.js', style: 'consume' }, push: { library: 'nats.js', style: 'push' } } as const;

@@ -2,14 +2,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { expect } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
-import { allFailures } from '../../domain/failures/listing';
-import type { TrackedRef } from '../../domain/failures/tracked-message';
-import { startWorker, type WorkerApplication, type WorkerKind } from './applications';
-import { failuresOf, isOfferKnown } from './resend-steps';
-import type { ResendLab } from './served-cluster';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { allFailures } from '#domain/failures/listing.ts';
+import type { TrackedRef } from '#domain/failures/tracked-message.ts';
+import { startWorker, type WorkerApplication, type WorkerKind } from './applications.ts';
+import { failuresOf, isOfferKnown } from './resend-steps.ts';
+import type { ResendLab } from './served-cluster.ts';
 
 export type OutageCase = WorkerKind & {
   readonly retention: 'limits' | 'interest' | 'workqueue';

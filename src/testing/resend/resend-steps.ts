@@ -1,8 +1,8 @@
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { OpName, Ops } from '../../contract/contract';
-import { allFailures, type FailureFilter, type FailureListing } from '../../domain/failures/listing';
-import type { ResendChoices, ResendPlan, ResendRequest, ResendSource } from '../../domain/failures/resend';
-import { randomId } from '../../lib/random-id';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { OpName, Ops } from '#contract/contract.ts';
+import { allFailures, type FailureFilter, type FailureListing } from '#domain/failures/listing.ts';
+import type { ResendChoices, ResendPlan, ResendRequest, ResendSource } from '#domain/failures/resend.ts';
+import { randomId } from '#lib/random-id.ts';
 
 /** Calls an operation of an engine, in a page or in the service. Rejects if it is refused. */
 export type CallOperation = <Name extends OpName>(op: Name, args: Ops[Name]['args']) => Promise<Ops[Name]['value']>;

@@ -1,14 +1,14 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { makeTemporaryFolder } from '../../../scripts/cluster/folder.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { serveCluster } from '../../../scripts/service/for-cluster.ts';
-import { buildName, ensureBuild, serviceBuild } from '../../../scripts/setup/build.ts';
-import { openServicePage } from '../service-page';
-import { resendSteps, type CallOperation } from './resend-steps';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { serveCluster } from '#scripts/service/for-cluster.ts';
+import { buildName, ensureBuild, serviceBuild } from '#scripts/setup/build.ts';
+import { openServicePage } from '#testing/service-page.ts';
+import { resendSteps, type CallOperation } from './resend-steps.ts';
 
 export type ResendLab = Awaited<ReturnType<typeof startServedCluster>>;
 

@@ -1,12 +1,12 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { run } from '../../../scripts/setup/run.ts';
-import { report } from '../bench-results';
-import { buildGoWorker, connectNatsJs } from './applications';
-import { Outage } from './outage';
-import { startServedCluster } from './served-cluster';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { run } from '#scripts/setup/run.ts';
+import { report } from '#testing/bench-results.ts';
+import { buildGoWorker, connectNatsJs } from './applications.ts';
+import { Outage } from './outage.ts';
+import { startServedCluster } from './served-cluster.ts';
 
 const count = 10_000;
 

@@ -1,9 +1,9 @@
-import { consumerInfo, message, streamInfo } from './asset-replies';
-import { nextLeader, streamId, type ScriptedCluster, type ScriptedNode } from './cluster';
-import { gatewayz, leafz, routez } from './link-replies';
-import { raftz } from './raft-replies';
-import { accountJsz, accountz, idz, jsz, statsz, time, userInfo, type ScriptedJszOptions } from './replies';
-import { accountStatz, connz, healthz, varz } from './server-replies';
+import { consumerInfo, message, streamInfo } from './asset-replies.ts';
+import { nextLeader, streamId, type ScriptedCluster, type ScriptedNode } from './cluster.ts';
+import { gatewayz, leafz, routez } from './link-replies.ts';
+import { raftz } from './raft-replies.ts';
+import { accountJsz, accountz, idz, jsz, statsz, time, userInfo, type ScriptedJszOptions } from './replies.ts';
+import { accountStatz, connz, healthz, varz } from './server-replies.ts';
 
 /** The result of a request: replies by server (`null`: from the cluster as a whole), or "no responders". */
 export type ScriptedResponse =

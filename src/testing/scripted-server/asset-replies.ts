@@ -1,5 +1,5 @@
-import type { ScriptedCluster, ScriptedConsumer, ScriptedStream } from './cluster';
-import { streamConfig, time } from './replies';
+import type { ScriptedCluster, ScriptedConsumer, ScriptedStream } from './cluster.ts';
+import { streamConfig, time } from './replies.ts';
 
 /** The default creation time of everything in a simulated cluster. */
 const created = 1_700_000_000_000;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { fullyConnectedLinks, type ScriptedLinks } from './links';
+import { fullyConnectedLinks, type ScriptedLinks } from './links.ts';
 
 /** A server of a simulated cluster. Mutable, so that a test can make it stop responding, restart and come back. */
 export interface ScriptedNode {

@@ -1,5 +1,5 @@
-import { demoStreams } from '../../../scripts/fixture/assets.ts';
-import { addStream, generateCluster, type ScriptedCluster } from './cluster';
+import { demoStreams } from '#scripts/fixture/assets.ts';
+import { addStream, generateCluster, type ScriptedCluster } from './cluster.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const zones = ['az:a', 'az:b', 'az:c', 'az:a', 'az:b'];

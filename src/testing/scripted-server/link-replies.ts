@@ -1,5 +1,5 @@
-import type { ScriptedCluster, ScriptedNode } from './cluster';
-import { serverInfo } from './replies';
+import type { ScriptedCluster, ScriptedNode } from './cluster.ts';
+import { serverInfo } from './replies.ts';
 
 /** A pool of three connections plus one for the system account, the default since 2.10. */
 export function routez(cluster: ScriptedCluster, node: ScriptedNode) {

@@ -1,5 +1,5 @@
-import type { ScriptedCluster, ScriptedNode, ScriptedStream } from './cluster';
-import { groupName, serverInfo, time } from './replies';
+import type { ScriptedCluster, ScriptedNode, ScriptedStream } from './cluster.ts';
+import { groupName, serverInfo, time } from './replies.ts';
 
 /** One server's RAFTZ for a stream's group. The log has one entry per message. */
 export function raftz(cluster: ScriptedCluster, node: ScriptedNode, body: string) {

@@ -1,5 +1,5 @@
-import { realisticName, realisticServers, realisticWorkload } from '../../../scripts/demo/realistic.ts';
-import { addStream, generateCluster, nodeOf, type ScriptedCluster } from './cluster';
+import { realisticName, realisticServers, realisticWorkload } from '#scripts/demo/realistic.ts';
+import { addStream, generateCluster, nodeOf, type ScriptedCluster } from './cluster.ts';
 
 /** A simulated version of `npm start -- --realistic`. Its R1 streams are on the last server. */
 export function realisticCluster(servers: readonly string[] = realisticServers): ScriptedCluster {

@@ -1,4 +1,4 @@
-import { nodeOf, type ScriptedCluster, type ScriptedNode, type ScriptedStream } from './cluster';
+import { nodeOf, type ScriptedCluster, type ScriptedNode, type ScriptedStream } from './cluster.ts';
 
 /** The JSZ options that a scripted server supports. */
 export interface ScriptedJszOptions {

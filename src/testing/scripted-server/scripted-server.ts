@@ -1,12 +1,12 @@
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { answer, electMetaLeader, electStreamLeader, type ScriptedEvent } from './answer';
-import { ClientParser, type ClientCommand, type ConnectFields } from './client-parser';
-import { nextLeader, nodeOf, streamId, type ScriptedCluster } from './cluster';
-import type { ReplyCorrupter } from './hostile';
-import { matches } from './match';
-import { serverInfo, statsz } from './replies';
+import { answer, electMetaLeader, electStreamLeader, type ScriptedEvent } from './answer.ts';
+import { ClientParser, type ClientCommand, type ConnectFields } from './client-parser.ts';
+import { nextLeader, nodeOf, streamId, type ScriptedCluster } from './cluster.ts';
+import type { ReplyCorrupter } from './hostile.ts';
+import { matches } from './match.ts';
+import { serverInfo, statsz } from './replies.ts';
 
 export interface ScriptedServerOptions {
   readonly cluster: ScriptedCluster;

@@ -1,6 +1,6 @@
-import type { ScriptedCluster, ScriptedNode } from './cluster';
-import { matches } from './match';
-import { serverInfo, time } from './replies';
+import type { ScriptedCluster, ScriptedNode } from './cluster.ts';
+import { matches } from './match.ts';
+import { serverInfo, time } from './replies.ts';
 
 /** VARZ of one server. */
 export function varz(cluster: ScriptedCluster, node: ScriptedNode) {

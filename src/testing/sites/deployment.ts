@@ -1,11 +1,11 @@
 /** Two regions with gateways, two edges whose links can be cut, and accounts that import from APP. */
-import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.ts';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../scripts/demo/client.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import type { FlowCase, FlowSite } from './flow-cases';
+import type { Accounts, LoginName } from '#scripts/cluster/accounts.ts';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import type { FlowCase, FlowSite } from './flow-cases.ts';
 
 /** The server to which a site's applications connect. All streams of `west` are on that one. */
 export const serverAt = { hub: 'n1-c1', west: 'n1-c2', edge1: 'leaf1', edge2: 'leaf2' } as const;

@@ -1,5 +1,5 @@
 /** Random mirrors and sources between the sites of one deployment. */
-import type { Random } from '../asset-config/random';
+import type { Random } from '#testing/asset-config/random.ts';
 
 /** `west` is the other region, behind a gateway. */
 export type FlowSite = 'hub' | 'west' | 'edge1' | 'edge2';

@@ -1,9 +1,9 @@
 /** Compares what Conclave said about a case with what happened to its messages. */
-import type { Bounds } from '../../domain/cluster/balance/bounds';
-import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { TrueCounts } from './flow';
-import type { FlowCase } from './flow-cases';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { TrueCounts } from './flow.ts';
+import type { FlowCase } from './flow-cases.ts';
 
 export interface Heard {
   /** Of all findings that were ever open for the stream that copies, its upstreams and their consumers. */

@@ -1,6 +1,6 @@
 /** One case on real servers, with the truth about its messages. */
-import type { Shift } from '../workloads/shift';
-import type { Deployment } from './deployment';
+import type { Shift } from '#testing/workloads/shift.ts';
+import type { Deployment } from './deployment.ts';
 import {
   bodySize,
   copierConfig,
@@ -10,7 +10,7 @@ import {
   upstreamName,
   type FlowCase,
   type FlowSite,
-} from './flow-cases';
+} from './flow-cases.ts';
 
 /** Of the messages that one upstream accepted for the link. */
 export interface TrueCounts {

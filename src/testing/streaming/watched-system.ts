@@ -1,12 +1,12 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 import { onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.ts';
-import type { StreamingServers } from '../../../scripts/streaming/system.ts';
-import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
-import { StreamingModule } from '../../engine/modules/streaming/module';
-import type { ModuleContext } from '../../engine/session/module';
-import { systemClock } from '../../engine/system-clock';
-import { connectTransport } from '../../transport/connect';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import type { StreamingServers } from '#scripts/streaming/system.ts';
+import type { StreamingSignIn, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { StreamingModule } from '#engine/modules/streaming/module.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { systemClock } from '#engine/system-clock.ts';
+import { connectTransport } from '#transport/connect.ts';
 
 /** Such as `served: stan-1 active, stan-2 standby`. */
 export function summaryOf({ service, members }: StreamingSystem): string {

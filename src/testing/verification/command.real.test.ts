@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { verificationLab } from './lab';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { verificationLab } from './lab.ts';
 
 it('verifies a stream as an ordinary user, and leaves a work queue alone', async () => {
   const { fill, command, stateOf } = await verificationLab(newestLine);

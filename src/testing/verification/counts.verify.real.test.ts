@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
-import type { Command } from '../../domain/actions/commands/command';
-import { damagedOn, leaderOf } from '../../domain/actions/preconditions/group';
-import { nextRepairStep, type RepairWay } from '../../domain/actions/rules/repair';
-import { ActionsModule } from '../../engine/modules/actions/module';
-import { verificationLab } from './lab';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { damagedOn, leaderOf } from '#domain/actions/preconditions/group.ts';
+import { nextRepairStep, type RepairWay } from '#domain/actions/rules/repair.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { verificationLab } from './lab.ts';
 
 const slowly = { timeout: 60_000 };
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
-import { verdictOf } from '../../domain/runs/verification';
-import { englishTranslator } from '../../text/english';
-import { describeFinding, guideSteps } from '../../text/findings/finding-text';
-import type { Served } from '../levels/served';
-import { temporaryFolder } from '../state-folder';
-import { damages, verificationLab } from './lab';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
+import { verdictOf } from '#domain/runs/verification.ts';
+import { englishTranslator } from '#text/english.ts';
+import { describeFinding, guideSteps } from '#text/findings/finding-text.ts';
+import type { Served } from '#testing/levels/served.ts';
+import { temporaryFolder } from '#testing/state-folder.ts';
+import { damages, verificationLab } from './lab.ts';
 
 const t = englishTranslator();
 const slowly = { timeout: 60_000 };

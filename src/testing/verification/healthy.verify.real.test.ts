@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
-import { readerPrefix } from '../../domain/cluster/verification/readers';
-import { second } from '../findings/work-client';
-import { verificationLab } from './lab';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
+import { readerPrefix } from '#domain/cluster/verification/readers.ts';
+import { second } from '#testing/findings/work-client.ts';
+import { verificationLab } from './lab.ts';
 
 const written = {
   AGED: { max_age: 4 * second, duplicate_window: second },

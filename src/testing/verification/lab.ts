@@ -1,19 +1,19 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 import { readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { headers } from 'nats.ws';
 import { expect, onTestFinished } from 'vitest';
-import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { Line } from '../../../scripts/nats-server/lines.ts';
-import { VerificationModule } from '../../engine/modules/verification/module';
-import type { ServiceFlags } from '../../service/command-line';
-import { runVerifyCommand } from '../../service/verify-command';
-import { ReplicaLab, smallBlocks } from '../findings/replica-lab';
-import { workClient } from '../findings/work-client';
-import { served } from '../levels/served';
-import { recordingTerminal } from '../monitored-cluster';
-import { valueOf } from '../nats-home';
+import { startCluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { Line } from '#scripts/nats-server/lines.ts';
+import { VerificationModule } from '#engine/modules/verification/module.ts';
+import type { ServiceFlags } from '#service/command-line.ts';
+import { runVerifyCommand } from '#service/verify-command.ts';
+import { ReplicaLab, smallBlocks } from '#testing/findings/replica-lab.ts';
+import { workClient } from '#testing/findings/work-client.ts';
+import { served } from '#testing/levels/served.ts';
+import { recordingTerminal } from '#testing/monitored-cluster.ts';
+import { valueOf } from '#testing/nats-home.ts';
 
 const mark = (seq: number) => `<message ${seq}>`;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Accounts } from '../../../scripts/cluster/accounts.ts';
-import { Relay } from '../../../scripts/cluster/relay.ts';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
-import { second } from '../findings/work-client';
-import { verificationLab } from './lab';
+import type { Accounts } from '#scripts/cluster/accounts.ts';
+import { Relay } from '#scripts/cluster/relay.ts';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
+import { second } from '#testing/findings/work-client.ts';
+import { verificationLab } from './lab.ts';
 
 const login = (user: string) => ({ user, password: 'secret' });
 const limited = { ...login('limited'), permissions: { publish: { deny: ['$JS.API.CONSUMER.CREATE.>'] } } };

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
-import { newestLine } from '../../../scripts/nats-server/lines.ts';
-import { report } from '../bench-results';
-import { verificationLab } from './lab';
+import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { report } from '#testing/bench-results.ts';
+import { verificationLab } from './lab.ts';
 
 async function timed(act: () => Promise<void>): Promise<number> {
   const from = performance.now();

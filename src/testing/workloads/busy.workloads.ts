@@ -1,11 +1,11 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 import type { Msg } from 'nats.ws';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import type { MessageBalance } from '../../domain/cluster/balance/balance';
-import { watchFindings } from '../findings/prove';
-import { second, workClient, type WorkClient } from '../findings/work-client';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
+import { watchFindings } from '#testing/findings/prove.ts';
+import { second, workClient, type WorkClient } from '#testing/findings/work-client.ts';
 
 const shapes = ['limits', 'workqueue', 'interest'].flatMap((retention) =>
   [false, true].map((isFiltered) => ({ name: `${retention}${isFiltered ? 'Filtered' : ''}`, retention, isFiltered })),

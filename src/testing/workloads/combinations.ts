@@ -1,6 +1,6 @@
-import { isAtLeast } from '../../../scripts/cluster/version.ts';
-import type { Random } from '../asset-config/random';
-import { second } from '../findings/work-client';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import type { Random } from '#testing/asset-config/random.ts';
+import { second } from '#testing/findings/work-client.ts';
 
 /** In ms. */
 export const ackWait = 10_000;

@@ -1,4 +1,4 @@
-import type { Combination, WorkloadReader } from './combinations';
+import type { Combination, WorkloadReader } from './combinations.ts';
 
 /** The server did it at some moment between these two, in Unix ms. */
 export interface Span {

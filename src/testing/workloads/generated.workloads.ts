@@ -1,17 +1,17 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { maxFindingsPerRule } from '../../domain/cluster/diagnosis/diagnosis';
-import { Random } from '../asset-config/random';
-import type { WorkClient } from '../findings/work-client';
-import { combinations, consumerConfig, streamConfig } from './combinations';
-import { emptyDiary, type Diary } from './diary';
-import { WorkloadJudge } from './judge';
-import { noteRemovals, readStream, startPublisher } from './publisher';
-import { Shift } from './shift';
-import { startStage, thresholds } from './stage';
-import { startWitness } from './witness';
-import { startWorker } from './worker';
+import { maxFindingsPerRule } from '#domain/cluster/diagnosis/diagnosis.ts';
+import { Random } from '#testing/asset-config/random.ts';
+import type { WorkClient } from '#testing/findings/work-client.ts';
+import { combinations, consumerConfig, streamConfig } from './combinations.ts';
+import { emptyDiary, type Diary } from './diary.ts';
+import { WorkloadJudge } from './judge.ts';
+import { noteRemovals, readStream, startPublisher } from './publisher.ts';
+import { Shift } from './shift.ts';
+import { startStage, thresholds } from './stage.ts';
+import { startWitness } from './witness.ts';
+import { startWorker } from './worker.ts';
 
 const seed = Number(process.env['CONCLAVE_WORKLOAD_SEED'] ?? randomInt(2 ** 31));
 const count = 240;

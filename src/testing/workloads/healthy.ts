@@ -2,9 +2,9 @@ import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'mqtt';
 import type { Msg } from 'nats.ws';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import { second, type WorkClient } from '../findings/work-client';
-import type { Shift } from './shift';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { second, type WorkClient } from '#testing/findings/work-client.ts';
+import type { Shift } from './shift.ts';
 
 /* Applications that work as designed, but whose figures look like failures. They survive restarts of the servers. */
 

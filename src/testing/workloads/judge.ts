@@ -1,13 +1,13 @@
-import { consumerPlace } from '../../domain/base/ids';
-import type { MessageBalance } from '../../domain/cluster/balance/balance';
-import { plus, type Bounds } from '../../domain/cluster/balance/bounds';
-import { compareSeverity } from '../../domain/cluster/diagnosis/finding';
-import { describeCombination } from './combinations';
-import type { Diary, Span } from './diary';
-import { step, troublesOf, type TrueTrouble } from './troubles';
-import { consumerCounts, flows, streamCounts, transit } from './true-counts';
-import { whyUnrevealed } from './unrevealed';
-import { isAlarm, type Statement, type Testimony, type ToldFinding } from './witness';
+import { consumerPlace } from '#domain/base/ids.ts';
+import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
+import { plus, type Bounds } from '#domain/cluster/balance/bounds.ts';
+import { compareSeverity } from '#domain/cluster/diagnosis/finding.ts';
+import { describeCombination } from './combinations.ts';
+import type { Diary, Span } from './diary.ts';
+import { step, troublesOf, type TrueTrouble } from './troubles.ts';
+import { consumerCounts, flows, streamCounts, transit } from './true-counts.ts';
+import { whyUnrevealed } from './unrevealed.ts';
+import { isAlarm, type Statement, type Testimony, type ToldFinding } from './witness.ts';
 
 /** By how many a server's `num_pending` may drift while a limit takes a consumer's messages. */
 const miscounted = 5;

@@ -1,9 +1,9 @@
 import { headers } from 'nats.ws';
-import type { Random } from '../asset-config/random';
-import type { WorkClient } from '../findings/work-client';
-import { subjects } from './combinations';
-import type { Diary } from './diary';
-import type { Shift } from './shift';
+import type { Random } from '#testing/asset-config/random.ts';
+import type { WorkClient } from '#testing/findings/work-client.ts';
+import { subjects } from './combinations.ts';
+import type { Diary } from './diary.ts';
+import type { Shift } from './shift.ts';
 
 /** About three messages in four seconds, on subjects and with sizes that vary. */
 export function startPublisher(app: WorkClient, diary: Diary, random: Random, shift: Shift): void {

@@ -1,10 +1,10 @@
 import { vi } from 'vitest';
-import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.ts';
-import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
-import { lines, newestLine } from '../../../scripts/nats-server/lines.ts';
-import type { Thresholds } from '../../domain/session/installation/thresholds';
-import { workClient } from '../findings/work-client';
+import type { Accounts, LoginName } from '#scripts/cluster/accounts.ts';
+import { startCluster, type ClusterOptions } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { lines, newestLine } from '#scripts/nats-server/lines.ts';
+import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import { workClient } from '#testing/findings/work-client.ts';
 
 /** Periods of minutes, shortened for the whole installation. */
 export const thresholds: Thresholds = {

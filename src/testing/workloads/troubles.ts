@@ -1,8 +1,8 @@
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Severity } from '../../domain/cluster/diagnosis/finding';
-import type { Combination } from './combinations';
-import type { Diary, Span, WorkerDiary } from './diary';
-import { consumerCounts, streamCounts } from './true-counts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Severity } from '#domain/cluster/diagnosis/finding.ts';
+import type { Combination } from './combinations.ts';
+import type { Diary, Span, WorkerDiary } from './diary.ts';
+import { consumerCounts, streamCounts } from './true-counts.ts';
 
 /** Each of these findings would tell of a trouble, at this severity or a worse one. */
 type Tellers = Readonly<Partial<Record<FindingCode, Severity>>>;

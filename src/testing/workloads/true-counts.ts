@@ -1,6 +1,6 @@
-import type { Bounds } from '../../domain/cluster/balance/bounds';
-import { ackWait, takes } from './combinations';
-import type { Diary, Published, Span, WorkerDiary } from './diary';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
+import { ackWait, takes } from './combinations.ts';
+import type { Diary, Published, Span, WorkerDiary } from './diary.ts';
 
 /** For how long a report or a delivery may be on its way on a busy machine (ms). */
 export const transit = 1500;

@@ -1,8 +1,8 @@
-import { shortestPeriods } from '../../domain/replies/observation';
-import { takes } from './combinations';
-import { consumerCounts, transit } from './true-counts';
-import type { Diary, WorkerDiary } from './diary';
-import type { TrueTrouble } from './troubles';
+import { shortestPeriods } from '#domain/replies/observation.ts';
+import { takes } from './combinations.ts';
+import { consumerCounts, transit } from './true-counts.ts';
+import type { Diary, WorkerDiary } from './diary.ts';
+import type { TrueTrouble } from './troubles.ts';
 
 const redeliveriesOf = ({ received }: WorkerDiary) =>
   [...received.values()].reduce((sum, { deliveries }) => sum + deliveries.length - 1, 0);

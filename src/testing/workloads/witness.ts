@@ -1,15 +1,15 @@
-import '../engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, vi } from 'vitest';
-import type { Cluster } from '../../../scripts/cluster/cluster.ts';
-import type { ConnectRequest } from '../../contract/features/sign-in';
-import { consumerKey, consumerName } from '../../domain/base/ids';
-import type { ConsumerBalance, StreamBalance } from '../../domain/cluster/balance/balance';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Severity } from '../../domain/cluster/diagnosis/finding';
-import { BalancesModule } from '../../engine/modules/balances/module';
-import { SessionHolder } from '../../engine/session/session-holder';
-import { memoryEngineDeps } from '../engine/test-page';
-import { Shift } from './shift';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import type { ConnectRequest } from '#contract/features/sign-in.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import type { ConsumerBalance, StreamBalance } from '#domain/cluster/balance/balance.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Severity } from '#domain/cluster/diagnosis/finding.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { SessionHolder } from '#engine/session/session-holder.ts';
+import { memoryEngineDeps } from '#testing/engine/test-page.ts';
+import { Shift } from './shift.ts';
 
 /** A finding that was open for a stream or one of its consumers. */
 export interface ToldFinding {

@@ -1,7 +1,7 @@
-import { second, type WorkClient } from '../findings/work-client';
-import { ackWait, inboxOf, maxDeliver, type Behaviour } from './combinations';
-import type { Received, WorkerDiary } from './diary';
-import type { Shift } from './shift';
+import { second, type WorkClient } from '#testing/findings/work-client.ts';
+import { ackWait, inboxOf, maxDeliver, type Behaviour } from './combinations.ts';
+import type { Received, WorkerDiary } from './diary.ts';
+import type { Shift } from './shift.ts';
 
 interface Job {
   readonly seq: number;

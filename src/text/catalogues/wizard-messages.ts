@@ -1,12 +1,12 @@
-import bucketFields from './en/bucket-fields';
-import consumerFields from './en/consumer-fields';
-import consumerRules from './en/consumer-rules';
-import exportTexts from './en/exports';
-import restore from './en/restore';
-import streamFields from './en/stream-fields';
-import streamRules from './en/stream-rules';
-import walls from './en/walls';
-import wizard from './en/wizard';
+import bucketFields from './en/bucket-fields.ts';
+import consumerFields from './en/consumer-fields.ts';
+import consumerRules from './en/consumer-rules.ts';
+import exportTexts from './en/exports.ts';
+import restore from './en/restore.ts';
+import streamFields from './en/stream-fields.ts';
+import streamRules from './en/stream-rules.ts';
+import walls from './en/walls.ts';
+import wizard from './en/wizard.ts';
 
 /** Words of every field and rule: loaded with the first wizard. */
 export const wizardMessages = {

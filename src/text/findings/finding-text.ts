@@ -1,20 +1,20 @@
-import { accountCodes } from '../../domain/cluster/diagnosis/accounts/codes';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import { conclaveCodes } from '../../domain/cluster/diagnosis/conclave/codes';
-import { expectedCodes } from '../../domain/cluster/diagnosis/expected/codes';
-import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
-import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
-import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
-import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
-import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
-import { isLossCode } from '../../domain/cluster/losses/loss';
-import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
-import { literal, shorten } from '../literal';
-import { formatList, formatMoment, withLabel } from '../locale';
-import { fullName } from '../name-label';
-import type { MessageKey, Translate } from '../translator';
-import type { StepAid } from './guides/guide';
-import { guides } from './guides/guides';
+import { accountCodes } from '#domain/cluster/diagnosis/accounts/codes.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { conclaveCodes } from '#domain/cluster/diagnosis/conclave/codes.ts';
+import { expectedCodes } from '#domain/cluster/diagnosis/expected/codes.ts';
+import type { Finding, FindingValue } from '#domain/cluster/diagnosis/finding.ts';
+import type { FindingIntent } from '#domain/cluster/diagnosis/intent.ts';
+import { metaCodes } from '#domain/cluster/diagnosis/meta/codes.ts';
+import { replicaCodes } from '#domain/cluster/diagnosis/replicas/codes.ts';
+import { serverCodes } from '#domain/cluster/diagnosis/servers/codes.ts';
+import { isLossCode } from '#domain/cluster/losses/loss.ts';
+import { formatBytes, formatDuration, formatShare, unknownText } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList, formatMoment, withLabel } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { MessageKey, Translate } from '#text/translator.ts';
+import type { StepAid } from './guides/guide.ts';
+import { guides } from './guides/guides.ts';
 
 /** The texts of a finding. */
 export interface FindingText {

@@ -1,19 +1,19 @@
-import { approximate, type Count } from '../../domain/base/count';
-import type { AccountId } from '../../domain/base/ids';
-import { newestFirst, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
-import type { Readiness } from '../../domain/cluster/diagnosis/report/readiness';
-import { isOutage } from '../../domain/cluster/incidents/incident';
-import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { conditionOf } from '../../domain/cluster/model/health';
-import { isResponding } from '../../domain/cluster/model/presence';
-import { compareStreams } from '../../domain/cluster/model/stream-order';
-import { compareNames } from '../../lib/compare-names';
-import { findingHeadline } from '../findings/finding-text';
-import { joinFacts } from '../locale';
-import type { Translate } from '../translator';
-import type { ReportDocument } from './report-document';
-import { notJudgedTexts, reportItems } from './report-items';
-import { ReportNames } from './report-names';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { newestFirst, type PastIncident } from '#domain/cluster/diagnosis/finding-record.ts';
+import type { Readiness } from '#domain/cluster/diagnosis/report/readiness.ts';
+import { isOutage } from '#domain/cluster/incidents/incident.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf } from '#domain/cluster/model/health.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { compareStreams } from '#domain/cluster/model/stream-order.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { findingHeadline } from '#text/findings/finding-text.ts';
+import { joinFacts } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import type { ReportDocument } from './report-document.ts';
+import { notJudgedTexts, reportItems } from './report-items.ts';
+import { ReportNames } from './report-names.ts';
 
 /** The rows of the topics from which a report is made. */
 export interface ReportSources {

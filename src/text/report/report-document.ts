@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { severities } from '../../domain/cluster/diagnosis/finding';
-import { itemStates } from '../../domain/cluster/diagnosis/report/readiness';
+import { severities } from '#domain/cluster/diagnosis/finding.ts';
+import { itemStates } from '#domain/cluster/diagnosis/report/readiness.ts';
 
 const list = <Item>(item: v.GenericSchema<unknown, Item>): v.GenericSchema<unknown, readonly Item[]> => v.array(item);
 const texts = list(v.string());

@@ -1,11 +1,11 @@
-import { itemStates } from '../../domain/cluster/diagnosis/report/readiness';
-import { literal } from '../literal';
-import { currentLanguage, formatList, joinFacts, joinSentences, withLabel } from '../locale';
-import type { Translate } from '../translator';
-import type { ReportDocument, ReportItem, ReportProblem } from './report-document';
-import { reportSummary } from './report-items';
-import { utcText } from './report-names';
-import { reportTables, type ReportTable } from './report-tables';
+import { itemStates } from '#domain/cluster/diagnosis/report/readiness.ts';
+import { literal } from '#text/literal.ts';
+import { currentLanguage, formatList, joinFacts, joinSentences, withLabel } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import type { ReportDocument, ReportItem, ReportProblem } from './report-document.ts';
+import { reportSummary } from './report-items.ts';
+import { utcText } from './report-names.ts';
+import { reportTables, type ReportTable } from './report-tables.ts';
 
 /** HTML, as opposed to text. */
 interface Markup {

@@ -1,13 +1,13 @@
-import type { DurationMs } from '../../domain/base/time';
-import { compareSeverity, severities, type Finding } from '../../domain/cluster/diagnosis/finding';
-import type { SetupFlaw } from '../../domain/cluster/diagnosis/report/flaws';
-import { itemStates, type Readiness } from '../../domain/cluster/diagnosis/report/readiness';
-import { describeFinding } from '../findings/finding-text';
-import { formatAge, formatDuration } from '../format';
-import { formatList, joinSentences } from '../locale';
-import type { Translate } from '../translator';
-import type { ReportItem, ReportProblem } from './report-document';
-import type { ReportNames } from './report-names';
+import type { DurationMs } from '#domain/base/time.ts';
+import { compareSeverity, severities, type Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { SetupFlaw } from '#domain/cluster/diagnosis/report/flaws.ts';
+import { itemStates, type Readiness } from '#domain/cluster/diagnosis/report/readiness.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { formatAge, formatDuration } from '#text/format.ts';
+import { formatList, joinSentences } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import type { ReportItem, ReportProblem } from './report-document.ts';
+import type { ReportNames } from './report-names.ts';
 
 /** The items in words: failed ones first, and of those the worst. */
 export function reportItems(

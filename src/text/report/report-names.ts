@@ -1,7 +1,7 @@
-import { consumerPlace, streamPlace } from '../../domain/base/ids';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Finding, FindingSubject, FindingValue } from '../../domain/cluster/diagnosis/finding';
-import type { AffectedStream } from '../../domain/cluster/incidents/incident';
+import { consumerPlace, streamPlace } from '#domain/base/ids.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding, FindingSubject, FindingValue } from '#domain/cluster/diagnosis/finding.ts';
+import type { AffectedStream } from '#domain/cluster/incidents/incident.ts';
 
 const withheld = '•••';
 

@@ -1,9 +1,9 @@
-import { formatBytes, formatCount, formatDuration, unknownText } from '../format';
-import { literal } from '../literal';
-import { formatList, joinFacts } from '../locale';
-import type { MessageKey, Translate } from '../translator';
-import type { ReportDocument } from './report-document';
-import { utcText } from './report-names';
+import { formatBytes, formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts } from '#text/locale.ts';
+import type { MessageKey, Translate } from '#text/translator.ts';
+import type { ReportDocument } from './report-document.ts';
+import { utcText } from './report-names.ts';
 
 export interface ReportTable {
   readonly title: string;

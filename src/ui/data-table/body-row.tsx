@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
-import type { RowData, RowTone } from './column';
-import type { Layout } from './layout';
-import { RowCells } from './row-cells';
-import { RowCheckbox } from './row-checkbox';
+import type { RowData, RowTone } from './column.ts';
+import type { Layout } from './layout.ts';
+import { RowCells } from './row-cells.tsx';
+import { RowCheckbox } from './row-checkbox.tsx';
 
 interface BodyRowProps<Row> {
   readonly row: Row;

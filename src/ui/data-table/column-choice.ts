@@ -1,4 +1,4 @@
-import { tablePreference } from './table-preference';
+import { tablePreference } from './table-preference.ts';
 
 /**
  * The columns that the user has shown (`true`) or hidden, by id. Only departures from the default are kept, so a column

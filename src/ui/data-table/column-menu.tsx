@@ -1,9 +1,9 @@
-import { isStorageBlocked } from '../../lib/storage';
-import { Button } from '../button';
-import { useTranslation } from '../translate';
-import type { NamedColumn } from './column';
-import { chosenColumns, defaultChoice, saveChoice, useColumnChoice } from './column-choice';
-import { noWidths, saveResizedWidths, useResizedWidths } from './column-widths';
+import { isStorageBlocked } from '#lib/storage.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { NamedColumn } from './column.ts';
+import { chosenColumns, defaultChoice, saveChoice, useColumnChoice } from './column-choice.ts';
+import { noWidths, saveResizedWidths, useResizedWidths } from './column-widths.ts';
 
 interface ColumnMenuProps<Row> {
   readonly table: string;

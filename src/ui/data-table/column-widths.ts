@@ -1,6 +1,6 @@
-import { eachInSteps, type Steps } from '../../lib/steps';
-import type { Column } from './column';
-import { tablePreference } from './table-preference';
+import { eachInSteps, type Steps } from '#lib/steps.ts';
+import type { Column } from './column.ts';
+import { tablePreference } from './table-preference.ts';
 
 /** In px, by column id. */
 export type ColumnWidths = ReadonlyMap<string, number>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { filterRows, nextSort, sortOf, sortRows, sortText, type Column } from './column';
-import { arrange } from './layout';
-import { rowAfterKey } from './use-table-keys';
+import { filterRows, nextSort, sortOf, sortRows, sortText, type Column } from './column.ts';
+import { arrange } from './layout.ts';
+import { rowAfterKey } from './use-table-keys.ts';
 
 interface Row {
   readonly name: string;

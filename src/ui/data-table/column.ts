@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { matcherOf } from '../../lib/typed-text';
-import type { NameReaders } from '../names/name-scope';
+import { matcherOf } from '#lib/typed-text.ts';
+import type { NameReaders } from '#ui/names/name-scope.tsx';
 
 /** A table column. Define the column list outside the component or memoise it: a new list re-renders all rows. */
 export interface Column<Row> {

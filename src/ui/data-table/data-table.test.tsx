@@ -2,9 +2,9 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { stubWindowSize } from '../../testing/window-size';
-import type { Column, Sort } from './column';
-import { DataTable } from './data-table';
+import { stubWindowSize } from '#testing/window-size.ts';
+import type { Column, Sort } from './column.ts';
+import { DataTable } from './data-table.tsx';
 
 interface Row {
   readonly name: string;

@@ -1,20 +1,20 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { clsx } from 'clsx';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { SiblingsContext, useSiblingsWith } from '../names/name-scope';
-import { useWidth } from '../use-width';
-import type { Column, RowData, RowTone, Sort } from './column';
-import { HeaderRow } from './header-row';
-import { BodyRow } from './body-row';
-import { RowCheckbox } from './row-checkbox';
-import { TableTools } from './table-tools';
-import { TotalsRow } from './totals-row';
-import { useGradualRows } from './use-gradual-rows';
-import { useLayout } from './use-layout';
-import { useListEntry } from './use-list-entry';
-import { useRowChoice, type RowChoice } from './use-row-choice';
-import { useShownRows } from './use-shown-rows';
-import { useTableKeys } from './use-table-keys';
+import { SiblingsContext, useSiblingsWith } from '#ui/names/name-scope.tsx';
+import { useWidth } from '#ui/use-width.ts';
+import type { Column, RowData, RowTone, Sort } from './column.ts';
+import { HeaderRow } from './header-row.tsx';
+import { BodyRow } from './body-row.tsx';
+import { RowCheckbox } from './row-checkbox.tsx';
+import { TableTools } from './table-tools.tsx';
+import { TotalsRow } from './totals-row.tsx';
+import { useGradualRows } from './use-gradual-rows.ts';
+import { useLayout } from './use-layout.ts';
+import { useListEntry } from './use-list-entry.ts';
+import { useRowChoice, type RowChoice } from './use-row-choice.ts';
+import { useShownRows } from './use-shown-rows.ts';
+import { useTableKeys } from './use-table-keys.ts';
 
 export interface DataTableProps<Row> {
   /** Names the table's stored column choice and its exported files: `streams`. */

@@ -1,10 +1,10 @@
 import { use, useId, useState } from 'react';
-import { Button } from '../button';
-import { saveFile } from '../save-file';
-import { useTranslation } from '../translate';
-import { currentTime } from '../use-now';
-import { exportFormats, exportTable, type ExportFormat, type TableSnapshot } from './export';
-import { TableHostContext, TableOriginContext } from './table-context';
+import { Button } from '#ui/button.tsx';
+import { saveFile } from '#ui/save-file.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { exportFormats, exportTable, type ExportFormat, type TableSnapshot } from './export.ts';
+import { TableHostContext, TableOriginContext } from './table-context.ts';
 
 interface ExportMenuProps<Row> {
   readonly table: Omit<TableSnapshot<Row>, 'cluster'>;

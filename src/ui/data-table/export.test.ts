@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Column, ExportedValue } from './column';
-import { exportTable, type ExportFormat } from './export';
+import type { Column, ExportedValue } from './column.ts';
+import { exportTable, type ExportFormat } from './export.ts';
 
 interface Row {
   readonly name: string;

@@ -1,7 +1,7 @@
-import { escapeCsvField } from '../../lib/csv-field';
-import { plainJson } from '../../lib/plain-json';
-import type { NamedColumn, ExportedValue } from './column';
-import type { TableOrigin } from './table-context';
+import { escapeCsvField } from '#lib/csv-field.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import type { NamedColumn, ExportedValue } from './column.ts';
+import type { TableOrigin } from './table-context.ts';
 
 export const exportFormats = ['csv', 'json'] as const;
 

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { nextSort, type Column, type Sort } from './column';
-import { allowedWidth, saveResizedWidths, useResizedWidths } from './column-widths';
-import type { Layout } from './layout';
-import { ResizeHandle } from './resize-handle';
+import { nextSort, type Column, type Sort } from './column.ts';
+import { allowedWidth, saveResizedWidths, useResizedWidths } from './column-widths.ts';
+import type { Layout } from './layout.ts';
+import { ResizeHandle } from './resize-handle.tsx';
 
 interface HeaderRowProps<Row> {
   readonly table: string;

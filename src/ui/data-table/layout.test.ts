@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Column } from './column';
-import { arrange } from './layout';
+import type { Column } from './column.ts';
+import { arrange } from './layout.ts';
 
 const blank = { header: '', cell: () => null, value: null };
 const columns: readonly Column<null>[] = [

@@ -1,6 +1,6 @@
-import type { Column } from './column';
-import { chosenColumns, type ColumnChoice } from './column-choice';
-import { noWidths, type ColumnWidths } from './column-widths';
+import type { Column } from './column.ts';
+import { chosenColumns, type ColumnChoice } from './column-choice.ts';
+import { noWidths, type ColumnWidths } from './column-widths.ts';
 
 /** The column layout at one width. */
 export interface Layout<Row> {

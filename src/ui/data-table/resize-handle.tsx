@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { useTranslation } from '../translate';
+import { useTranslation } from '#ui/translate.ts';
 
 interface ResizeHandleProps {
   /** In px. `null` gives the column its default width again. */

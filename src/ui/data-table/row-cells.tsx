@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { Column } from './column';
-import type { Layout } from './layout';
+import type { Column } from './column.ts';
+import type { Layout } from './layout.ts';
 
 interface RowCellsProps<Row> {
   readonly layout: Layout<Row>;

@@ -1,4 +1,4 @@
-import { useTranslation } from '../translate';
+import { useTranslation } from '#ui/translate.ts';
 
 interface RowCheckboxProps {
   /** The header's box stands for all rows that match the filter. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shownRows } from './shown-rows';
+import { shownRows } from './shown-rows.ts';
 
 test.each(['', '7'])('no step of sorting 20,000 rows compares more than a few hundred, with filter "%s"', (filter) => {
   const rows = Array.from({ length: 20_000 }, (_, at) => (at * 7919) % 20_000);

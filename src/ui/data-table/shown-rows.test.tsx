@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { cleanup, renderHook, waitFor } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { finish } from '../../lib/steps';
-import { fc, test } from '../../testing/property';
-import type { Column } from './column';
-import { shownRows, type RowSelection } from './shown-rows';
-import { useShownRows } from './use-shown-rows';
+import { finish } from '#lib/steps.ts';
+import { fc, test } from '#testing/property.ts';
+import type { Column } from './column.ts';
+import { shownRows, type RowSelection } from './shown-rows.ts';
+import { useShownRows } from './use-shown-rows.ts';
 
 afterEach(cleanup);
 

@@ -1,5 +1,5 @@
-import { itemsPerStep, type Steps } from '../../lib/steps';
-import { comparatorOf, filterRows, type Column, type Sort } from './column';
+import { itemsPerStep, type Steps } from '#lib/steps.ts';
+import { comparatorOf, filterRows, type Column, type Sort } from './column.ts';
 
 /** What decides which rows a table shows, and in which order. */
 export interface RowSelection<Row> {

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { renderHook } from '@testing-library/react';
 import { expect, onTestFinished, test } from 'vitest';
-import { useColumnChoice } from './column-choice';
-import { useResizedWidths } from './column-widths';
+import { useColumnChoice } from './column-choice.ts';
+import { useResizedWidths } from './column-widths.ts';
 
 function read(kind: string, useValues: (table: string) => Iterable<unknown>, stored: string) {
   const table = `holding ${stored}`;

@@ -1,6 +1,6 @@
 import { createStore, useStore } from 'zustand';
-import { isRecord } from '../../lib/is-record';
-import { onHolderChange, preferences } from '../../lib/storage';
+import { isRecord } from '#lib/is-record.ts';
+import { onHolderChange, preferences } from '#lib/storage.ts';
 
 /** Something that the browser remembers for the columns of each table, by their ids. */
 export function tablePreference<Value>(prefix: string, isValue: (value: unknown) => value is Value) {

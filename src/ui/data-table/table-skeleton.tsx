@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react';
-import { Skeleton } from '../skeleton';
-import { TableButtons } from './table-tools';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { TableButtons } from './table-tools.tsx';
 
 /** Stands in for a table that is loading, and for its buttons, so that the toolbar does not move when it appears. */
 export function TableSkeleton(props: ComponentProps<typeof Skeleton>) {

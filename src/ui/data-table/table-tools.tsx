@@ -1,12 +1,12 @@
 import { Columns3, Download } from 'lucide-react';
 import { use, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { PopoverButton } from '../popover-button';
-import { useTranslation } from '../translate';
-import type { NamedColumn } from './column';
-import { ColumnMenu } from './column-menu';
-import { ExportMenu } from './export-menu';
-import { TableHostContext } from './table-context';
+import { PopoverButton } from '#ui/popover-button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { NamedColumn } from './column.ts';
+import { ColumnMenu } from './column-menu.tsx';
+import { ExportMenu } from './export-menu.tsx';
+import { TableHostContext } from './table-context.ts';
 
 interface TableToolsProps<Row> {
   readonly name: string;

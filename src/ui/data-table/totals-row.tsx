@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { useTranslation } from '../translate';
-import type { Layout } from './layout';
-import { RowCells } from './row-cells';
+import { useTranslation } from '#ui/translate.ts';
+import type { Layout } from './layout.ts';
+import { RowCells } from './row-cells.tsx';
 
 interface TotalsRowProps<Row> {
   readonly rows: readonly Row[];

@@ -1,9 +1,9 @@
 import { use, useMemo, useState } from 'react';
-import type { Column } from './column';
-import { useColumnChoice } from './column-choice';
-import { noWidths, useResizedWidths } from './column-widths';
-import { arrange, type Layout } from './layout';
-import { TableOriginContext } from './table-context';
+import type { Column } from './column.ts';
+import { useColumnChoice } from './column-choice.ts';
+import { noWidths, useResizedWidths } from './column-widths.ts';
+import { arrange, type Layout } from './layout.ts';
+import { TableOriginContext } from './table-context.ts';
 
 /** A new layout renders all rows again, so it stays the same until the rows need another. */
 export function useLayout<Row>(

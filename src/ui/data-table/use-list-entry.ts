@@ -1,5 +1,5 @@
 import { useEffect, useState, type RefObject } from 'react';
-import { isTyping } from '../keys';
+import { isTyping } from '#ui/keys.ts';
 
 /**
  * Moves the focus into a list from anywhere on its page: with `j` or `k`, with Enter if no control has the focus, and

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { useState } from 'react';
 import { afterEach, describe, expect, it } from 'vitest';
-import { useRowChoice } from './use-row-choice';
+import { useRowChoice } from './use-row-choice.ts';
 
 afterEach(cleanup);
 

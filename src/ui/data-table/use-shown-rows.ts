@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import { useSteps } from '../use-steps';
-import { nameWidths, type ColumnWidths } from './column-widths';
-import { shownRows, type RowSelection } from './shown-rows';
+import { useSteps } from '#ui/use-steps.ts';
+import { nameWidths, type ColumnWidths } from './column-widths.ts';
+import { shownRows, type RowSelection } from './shown-rows.ts';
 
 /** A selection with its result. */
 export interface ShownRows<Row> extends RowSelection<Row> {

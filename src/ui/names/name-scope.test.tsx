@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { renderHook, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { useSiblingsWith } from './name-scope';
+import { useSiblingsWith } from './name-scope.tsx';
 
 const names = { stream: (name: string) => name };
 const read = (rows: string[]) => renderHook((given) => useSiblingsWith(given, names), { initialProps: rows });

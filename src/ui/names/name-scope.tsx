@@ -1,7 +1,7 @@
 import { createContext, use, useCallback, useState, type ReactNode } from 'react';
-import { fewNames, noSiblings, Siblings } from '../../lib/names/siblings';
-import { eachInSteps, mapInSteps, type Steps } from '../../lib/steps';
-import { useSteps } from '../use-steps';
+import { fewNames, noSiblings, Siblings } from '#lib/names/siblings.ts';
+import { eachInSteps, mapInSteps, type Steps } from '#lib/steps.ts';
+import { useSteps } from '#ui/use-steps.ts';
 
 /** Names are told apart from others of their kind. */
 export type NameKind =

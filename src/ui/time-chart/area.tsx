@@ -1,6 +1,6 @@
 import { useId, type ReactNode } from 'react';
-import { shadeClass, type Points, type Shade, type TimeAxis } from './chart';
-import { areaPaths, drawingSize } from './geometry';
+import { shadeClass, type Points, type Shade, type TimeAxis } from './chart.ts';
+import { areaPaths, drawingSize } from './geometry.ts';
 
 /** Fills its positioned parent, whatever its proportions. */
 export function Drawing({ children }: { readonly children: ReactNode }) {

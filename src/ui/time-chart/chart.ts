@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Tone } from '../tone';
+import type { Tone } from '#ui/tone.ts';
 
 /** Points at equal distances. `null`: unknown. */
 export type Points = readonly (number | null)[];

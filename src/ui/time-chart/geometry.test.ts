@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../testing/property';
-import type { Marker } from './chart';
-import { areaPaths, scaleOf, stacked, timeTicks, unknownPeriods } from './geometry';
-import { groupMarkers } from './marker-groups';
+import { fc, test } from '#testing/property.ts';
+import type { Marker } from './chart.ts';
+import { areaPaths, scaleOf, stacked, timeTicks, unknownPeriods } from './geometry.ts';
+import { groupMarkers } from './marker-groups.ts';
 
 const axis = { from: 0, to: 100, first: 20, step: 10 };
 

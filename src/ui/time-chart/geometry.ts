@@ -1,6 +1,6 @@
-import type { Period } from '../../lib/period';
-import { formatClock, formatDay, formatMinute, fromWallTime, toWallTime } from '../../text/locale';
-import { shareOf, type Points, type TimeAxis } from './chart';
+import type { Period } from '#lib/period.ts';
+import { formatClock, formatDay, formatMinute, fromWallTime, toWallTime } from '#text/locale.ts';
+import { shareOf, type Points, type TimeAxis } from './chart.ts';
 
 /** Paths are drawn in a square of this size, which is then stretched to fit. */
 export const drawingSize = 1000;

@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
 import { memo, useMemo } from 'react';
-import type { Period } from '../../lib/period';
-import { Area, Drawing } from './area';
-import { percent, shadeClass, shareOf, type Lane, type Layer, type Points, type TimeAxis } from './chart';
-import { highest, scaleOf, stacked, unknownPeriods } from './geometry';
-import type { MarkerGroup } from './marker-groups';
-import { MarkerLines } from './markers';
+import type { Period } from '#lib/period.ts';
+import { Area, Drawing } from './area.tsx';
+import { percent, shadeClass, shareOf, type Lane, type Layer, type Points, type TimeAxis } from './chart.ts';
+import { highest, scaleOf, stacked, unknownPeriods } from './geometry.ts';
+import type { MarkerGroup } from './marker-groups.ts';
+import { MarkerLines } from './markers.tsx';
 
 /** Names at the left, the plot, the scale at the right. In a narrow chart the names go above. */
 export const rowClass =

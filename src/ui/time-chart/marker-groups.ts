@@ -1,4 +1,4 @@
-import { shareOf, type Marker, type TimeAxis } from './chart';
+import { shareOf, type Marker, type TimeAxis } from './chart.ts';
 
 /** Markers that are too close to be told apart. */
 export interface MarkerGroup {

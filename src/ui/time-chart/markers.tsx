@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
-import { formatNumber } from '../../text/locale';
-import { Mark } from '../mark';
-import { percent, shareOf, type Marker, type TimeAxis } from './chart';
-import { formatOnAxis } from './geometry';
-import type { MarkerGroup } from './marker-groups';
+import { formatNumber } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { percent, shareOf, type Marker, type TimeAxis } from './chart.ts';
+import { formatOnAxis } from './geometry.ts';
+import type { MarkerGroup } from './marker-groups.ts';
 
 interface MarkersProps {
   readonly axis: TimeAxis;

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
-import { Area, Drawing } from './area';
-import { percent, shareOf, type Points, type Shade } from './chart';
-import { highest, unknownPeriods } from './geometry';
+import { Area, Drawing } from './area.tsx';
+import { percent, shareOf, type Points, type Shade } from './chart.ts';
+import { highest, unknownPeriods } from './geometry.ts';
 
 interface SparklineProps {
   readonly values: Points;

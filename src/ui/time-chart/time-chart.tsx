@@ -1,14 +1,14 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import type { Period } from '../../lib/period';
-import { joinFacts, withLabel } from '../../text/locale';
-import { useWidth } from '../use-width';
-import { percent, shareOf, type Lane, type Marker, type TimeAxis } from './chart';
-import { formatOnAxis, tickText, timeTicks } from './geometry';
-import { LaneRow, readingsOf, rowClass } from './lane';
-import { groupMarkers } from './marker-groups';
-import { MarkerLinks } from './markers';
-import { useDrag } from './use-drag';
+import type { Period } from '#lib/period.ts';
+import { joinFacts, withLabel } from '#text/locale.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { percent, shareOf, type Lane, type Marker, type TimeAxis } from './chart.ts';
+import { formatOnAxis, tickText, timeTicks } from './geometry.ts';
+import { LaneRow, readingsOf, rowClass } from './lane.tsx';
+import { groupMarkers } from './marker-groups.ts';
+import { MarkerLinks } from './markers.tsx';
+import { useDrag } from './use-drag.tsx';
 
 export interface TimeChartProps {
   /** The accessible name of the time axis, along which the arrow keys move the cross-hair. */

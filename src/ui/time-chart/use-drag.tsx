@@ -1,5 +1,5 @@
 import { useState, type PointerEvent } from 'react';
-import type { Period } from '../../lib/period';
+import type { Period } from '#lib/period.ts';
 
 /** A shorter movement is a click (px). */
 const minDistance = 6;

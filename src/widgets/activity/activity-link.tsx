@@ -1,6 +1,6 @@
 import { History } from 'lucide-react';
-import { ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Leads from a stream, consumer or server to its own activity. */
 export function ActivityLink({ href, isQuiet = false }: { readonly href: string; readonly isQuiet?: boolean }) {

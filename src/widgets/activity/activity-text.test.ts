@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { ActivityEvent, ActivityFacts, ActivityRow } from '../../domain/actions/audit/activity';
-import { localMs } from '../../domain/base/time';
-import { englishTranslator } from '../../testing/messages';
-import type { Translate } from '../../ui/translate';
-import { deletionText, detailTexts, eventText, searchableText } from './activity-text';
+import type { ActivityEvent, ActivityFacts, ActivityRow } from '#domain/actions/audit/activity.ts';
+import { localMs } from '#domain/base/time.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import type { Translate } from '#ui/translate.ts';
+import { deletionText, detailTexts, eventText, searchableText } from './activity-text.ts';
 
 let t: Translate;
 beforeAll(async () => {

@@ -1,11 +1,11 @@
-import { floodPause, type ActivityRow, type ChangedField } from '../../domain/actions/audit/activity';
-import type { EventClient } from '../../domain/replies/client-event';
-import { formatCount, formatDuration } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatClock, formatList } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
-import { formatWhen } from '../days';
+import { floodPause, type ActivityRow, type ChangedField } from '#domain/actions/audit/activity.ts';
+import type { EventClient } from '#domain/replies/client-event.ts';
+import { formatCount, formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatClock, formatList } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
+import { formatWhen } from '#widgets/days.tsx';
 
 /** What happened, in two or three words. */
 export function eventText(t: Translate, row: ActivityRow): string {

@@ -1,9 +1,9 @@
-import { literal, shorten } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { ButtonLink } from '../../ui/button';
-import { Notice } from '../../ui/notice';
-import { useTranslation } from '../../ui/translate';
-import { nameInWidth } from '../text-width';
+import { literal, shorten } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
 
 /** The rest are one click away, on the page that each button leads to. */
 const maxButtons = 3;

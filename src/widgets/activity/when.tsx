@@ -1,8 +1,8 @@
 import { memo } from 'react';
-import { formatClock, formatExact, formatMoment } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { isSameDay } from '../days';
+import { formatClock, formatExact, formatMoment } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { isSameDay } from '#widgets/days.tsx';
 
 /** A time in a table's cell: the time of day, below its date unless that is today. */
 export function When({ at }: { readonly at: number }) {

@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { isLeafNode, type Client } from '../../domain/cluster/model/client-list';
-import { formatCount, unknownText } from '../../text/format';
-import { Mark } from '../../ui/mark';
-import type { NameKind } from '../../ui/names/name-scope';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { isApplication, type ClientRow, type ClientView } from './client-rows';
+import { isLeafNode, type Client } from '#domain/cluster/model/client-list.ts';
+import { formatCount, unknownText } from '#text/format.ts';
+import { Mark } from '#ui/mark.tsx';
+import type { NameKind } from '#ui/names/name-scope.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { isApplication, type ClientRow, type ClientView } from './client-rows.ts';
 
 /** The name, preceded by the state of the application's row and followed by what sets the connection apart. */
 export function ClientName({ row, view }: { readonly row: ClientRow; readonly view: ClientView }) {

@@ -1,18 +1,18 @@
 import type { ComponentType } from 'react';
-import type { Count } from '../../domain/base/count';
-import type { DurationMs } from '../../domain/base/time';
-import type { Client } from '../../domain/cluster/model/client-list';
-import { compareNames } from '../../lib/compare-names';
-import { formatAge, formatDuration, unknownText } from '../../text/format';
-import type { Column } from '../../ui/data-table/column';
-import type { NameKind } from '../../ui/names/name-scope';
-import type { Translate } from '../../ui/translate';
-import { Age } from '../age';
-import { exportedTime } from '../exported';
-import { Figure, figureColumn } from '../figure-column';
-import { Name } from '../name';
-import { ClientName, distinct, FirstOf, firstValue } from './client-cells';
-import { addressOf, isApplication, libraryOf, type ClientRow, type ClientView } from './client-rows';
+import type { Count } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Client } from '#domain/cluster/model/client-list.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { formatAge, formatDuration, unknownText } from '#text/format.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { NameKind } from '#ui/names/name-scope.tsx';
+import type { Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { Figure, figureColumn } from '#widgets/figure-column.tsx';
+import { Name } from '#widgets/name.tsx';
+import { ClientName, distinct, FirstOf, firstValue } from './client-cells.tsx';
+import { addressOf, isApplication, libraryOf, type ClientRow, type ClientView } from './client-rows.ts';
 
 export interface ClientColumnOptions {
   readonly view: ClientView;

@@ -1,6 +1,6 @@
-import type { ClientList } from '../../domain/cluster/model/client-list';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { PollNotes } from '../poll-notes';
+import type { ClientList } from '#domain/cluster/model/client-list.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { PollNotes } from '#widgets/poll-notes.tsx';
 
 /** What the list leaves out, if anything. */
 export function cutText(t: Translate, { isCut, total, clients }: ClientList): string | null {

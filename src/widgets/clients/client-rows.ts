@@ -1,6 +1,6 @@
-import { compare, type Count } from '../../domain/base/count';
-import { alone, groupByApplication, type ClientGroup } from '../../domain/cluster/model/applications';
-import type { Client } from '../../domain/cluster/model/client-list';
+import { compare, type Count } from '#domain/base/count.ts';
+import { alone, groupByApplication, type ClientGroup } from '#domain/cluster/model/applications.ts';
+import type { Client } from '#domain/cluster/model/client-list.ts';
 
 export type ClientView = 'applications' | 'connections' | 'leafNodes' | 'closed';
 

@@ -1,13 +1,13 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Client, ClientList } from '../../domain/cluster/model/client-list';
-import type { Polled } from '../../domain/cluster/model/server-poll';
-import { sortOf, sortRows, sortText, type Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
-import { EmptyState } from '../../ui/empty-state';
-import { useTranslation } from '../../ui/translate';
-import { clientColumns, type ClientColumnOptions } from './client-columns';
-import { clientRows, isApplication, type ClientRow } from './client-rows';
+import type { Client, ClientList } from '#domain/cluster/model/client-list.ts';
+import type { Polled } from '#domain/cluster/model/server-poll.ts';
+import { sortOf, sortRows, sortText, type Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { clientColumns, type ClientColumnOptions } from './client-columns.tsx';
+import { clientRows, isApplication, type ClientRow } from './client-rows.ts';
 
 export interface ClientTableProps extends ClientColumnOptions {
   readonly poll: Polled<ClientList>;

@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { Client } from '../../domain/cluster/model/client-list';
-import { formatCount } from '../../text/format';
-import { EmptyState } from '../../ui/empty-state';
-import { Panel } from '../../ui/panel';
-import { useTranslation } from '../../ui/translate';
-import { PollNotices } from '../poll-notices';
-import { ClientNotes } from './client-notes';
-import { ClientTable, type ClientTableProps } from './client-table';
+import type { Client } from '#domain/cluster/model/client-list.ts';
+import { formatCount } from '#text/format.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PollNotices } from '#widgets/poll-notices.tsx';
+import { ClientNotes } from './client-notes.tsx';
+import { ClientTable, type ClientTableProps } from './client-table.tsx';
 
 interface ClientsPanelProps extends Pick<ClientTableProps, 'poll' | 'nameOf' | 'Actions' | 'without'> {
   /** The same connections on the Clients page. */

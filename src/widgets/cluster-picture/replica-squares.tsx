@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import { useTranslation } from '../../ui/translate';
-import { squareKinds, type SquareKind } from './squares';
+import { useTranslation } from '#ui/translate.ts';
+import { squareKinds, type SquareKind } from './squares.ts';
 
 /** Each kind differs in shape too. Leadership is a role, so it has no colour of a state. */
 const looks: Readonly<Record<SquareKind, string>> = {

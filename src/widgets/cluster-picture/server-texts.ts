@@ -1,11 +1,11 @@
-import type { ServerLag } from '../../domain/cluster/lag/server-lag';
-import type { PlacedServer, PlacedZone } from '../../domain/cluster/meta/places';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import type { PlacedServer, PlacedZone } from '#domain/cluster/meta/places.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** `tone` is `null` while there is nothing to notice. */
 export interface PictureLine {

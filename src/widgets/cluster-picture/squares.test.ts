@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { replicasPerSquare, squaresOf } from './squares';
+import { replicasPerSquare, squaresOf } from './squares.ts';
 
 const server = (replicaCount: number | null, leads = 0) =>
   ({ replicaCount, leads, presence: { kind: 'answering' } }) as Parameters<typeof squaresOf>[0];

@@ -1,6 +1,6 @@
-import type { ServerLag } from '../../domain/cluster/lag/server-lag';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
 
 export const squareKinds = ['leader', 'follower', 'behind', 'damaged', 'unknown'] as const;
 export type SquareKind = (typeof squareKinds)[number];

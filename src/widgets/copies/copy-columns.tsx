@@ -1,12 +1,12 @@
-import { compare } from '../../domain/base/count';
-import { copyMark, type CopyBalance, type CopyState } from '../../domain/cluster/balance/copies/copy-balance';
-import { backlogOf, compareCopies } from '../../domain/cluster/balance/copies/site-pairs';
-import { formatCount, formatLastSeen, formatRateParts, joinValueAndUnit } from '../../text/format';
-import type { Column } from '../../ui/data-table/column';
-import type { Translate } from '../../ui/translate';
-import { Name } from '../name';
-import { Status } from '../status';
-import { backlogText, copyStateText, skippedText, timeLeftText } from './copy-text';
+import { compare } from '#domain/base/count.ts';
+import { copyMark, type CopyBalance, type CopyState } from '#domain/cluster/balance/copies/copy-balance.ts';
+import { backlogOf, compareCopies } from '#domain/cluster/balance/copies/site-pairs.ts';
+import { formatCount, formatLastSeen, formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Translate } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { backlogText, copyStateText, skippedText, timeLeftText } from './copy-text.ts';
 
 const exportedStates: Readonly<Record<CopyState, string>> = {
   even: 'in_sync',

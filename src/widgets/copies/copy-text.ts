@@ -1,9 +1,9 @@
-import type { Bounds } from '../../domain/cluster/balance/bounds';
-import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import type { Backlog } from '../../domain/cluster/balance/copies/site-pairs';
-import { formatCount, formatDuration, unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import type { Translate } from '../../ui/translate';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { Backlog } from '#domain/cluster/balance/copies/site-pairs.ts';
+import { formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#ui/translate.ts';
 
 export function copyStateText(t: Translate, { state, outOfView, lag, waiting }: CopyBalance): string {
   if (outOfView === 'upstream' && state === 'silent') return t('copies:state.upstreamCutOff');

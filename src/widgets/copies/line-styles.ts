@@ -1,4 +1,4 @@
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
 
 /** The line of a mirror or source differs by its state also without colour. */
 export const lineStyles: Readonly<Record<HealthMark, string>> = {

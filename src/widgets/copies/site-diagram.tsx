@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
-import { copyMark } from '../../domain/cluster/balance/copies/copy-balance';
-import type { SitePair } from '../../domain/cluster/balance/copies/site-pairs';
-import { formatRateParts, joinValueAndUnit } from '../../text/format';
-import { joinFacts } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { Status } from '../status';
-import { backlogText, copyStateText, siteText, skippedText, timeLeftText } from './copy-text';
-import { lineStyles } from './line-styles';
+import { copyMark } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { SitePair } from '#domain/cluster/balance/copies/site-pairs.ts';
+import { formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import { joinFacts } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
+import { backlogText, copyStateText, siteText, skippedText, timeLeftText } from './copy-text.ts';
+import { lineStyles } from './line-styles.ts';
 
 interface SiteDiagramProps {
   /** The worst first. */

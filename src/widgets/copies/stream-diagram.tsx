@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
-import { copyMark, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import { backlogOf } from '../../domain/cluster/balance/copies/site-pairs';
-import { NameScope } from '../../ui/names/name-scope';
-import { useTranslation } from '../../ui/translate';
-import { streamNames } from '../stream-names';
-import { SvgName } from '../svg-name';
-import { backlogText } from './copy-text';
-import { lineStyles } from './line-styles';
+import { copyMark, type CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import { backlogOf } from '#domain/cluster/balance/copies/site-pairs.ts';
+import { NameScope } from '#ui/names/name-scope.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { streamNames } from '#widgets/stream-names.tsx';
+import { SvgName } from '#widgets/svg-name.tsx';
+import { backlogText } from './copy-text.ts';
+import { lineStyles } from './line-styles.ts';
 
 /** A mirror or source as one of its two streams sees it. `name` is that of the other. */
 export interface CopyAtStream extends CopyBalance {

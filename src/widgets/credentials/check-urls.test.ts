@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkUrls } from './check-urls';
+import { checkUrls } from './check-urls.ts';
 
 const fault = (text: string, secure = false) => checkUrls(text, secure).fault?.kind ?? null;
 

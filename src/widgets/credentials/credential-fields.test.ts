@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { credentialsOf, emptyCredentialFields, credentialKinds, extractUrlCredentials } from './credential-fields';
+import { credentialsOf, emptyCredentialFields, credentialKinds, extractUrlCredentials } from './credential-fields.ts';
 
 describe('credentials', () => {
   it('are incomplete until their fields are filled in, unless anonymous', () => {

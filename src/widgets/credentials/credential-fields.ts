@@ -1,5 +1,5 @@
-import { urlSecret, type Credentials } from '../../domain/session/access/credentials';
-import { readCredentials } from '../../domain/session/access/read-credentials';
+import { urlSecret, type Credentials } from '#domain/session/access/credentials.ts';
+import { readCredentials } from '#domain/session/access/read-credentials.ts';
 
 export type CredentialKind = Credentials['kind'];
 

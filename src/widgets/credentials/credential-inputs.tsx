@@ -1,7 +1,7 @@
-import { TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import type { CredentialFields } from './credential-fields';
-import { CredsField } from './creds-field';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { CredentialFields } from './credential-fields.ts';
+import { CredsField } from './creds-field.tsx';
 
 export interface CredentialInputsProps {
   readonly fields: CredentialFields;

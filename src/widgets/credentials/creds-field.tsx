@@ -4,14 +4,14 @@ import {
   readCredentials,
   type CredentialsFault,
   type ParsedCredentials,
-} from '../../domain/session/access/read-credentials';
-import { userClaims, userKeys } from '../../domain/session/access/user-keys';
-import { decodeText } from '../../lib/unicode-text';
-import { formatBytes, unknownText } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { TextField } from '../../ui/field';
-import { Message } from '../../ui/message';
-import { useTranslation, type Translate } from '../../ui/translate';
+} from '#domain/session/access/read-credentials.ts';
+import { userClaims, userKeys } from '#domain/session/access/user-keys.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import { formatBytes, unknownText } from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { TextField } from '#ui/field.tsx';
+import { Message } from '#ui/message.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
 
 /**
  * Accepts a pasted, dropped or chosen credentials file. It is read locally and never uploaded; only its user and

@@ -1,6 +1,6 @@
-import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import type { Translate } from '../../ui/translate';
+import type { FailureImpact } from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Returns the tone of the worst consequence. */
 export function barTone({ metas, streams, notKnown }: FailureImpact, streamsKnown: boolean): HealthMark {

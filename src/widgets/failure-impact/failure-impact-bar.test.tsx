@@ -2,13 +2,13 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
-import { toStaleMeta, toStaleServer, toStaleStream } from '../../domain/cluster/model/stale-model';
-import { rowsOf } from '../../testing/failure-impact';
-import { loadEnglishMessages } from '../../testing/messages';
-import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
-import { FailureImpactBar } from './failure-impact-bar';
+import { serverName } from '#domain/base/ids.ts';
+import { failureImpactOf } from '#domain/cluster/failure-impact/failure-impact.ts';
+import { toStaleMeta, toStaleServer, toStaleStream } from '#domain/cluster/model/stale-model.ts';
+import { rowsOf } from '#testing/failure-impact.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { modelFixture, type FixtureName } from '#testing/model-fixtures.ts';
+import { FailureImpactBar } from './failure-impact-bar.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,13 +1,13 @@
-import type { ServerName } from '../../domain/base/ids';
-import { selectionText } from '../../domain/cluster/failure-impact/selection';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { joinFacts } from '../../text/locale';
-import { Button, ButtonLink } from '../../ui/button';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { barTone, describeImpactBar } from './bar-text';
-import { useFailureImpact } from './use-failure-impact';
+import type { ServerName } from '#domain/base/ids.ts';
+import { selectionText } from '#domain/cluster/failure-impact/selection.ts';
+import type { MetaGroup, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Button, ButtonLink } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { barTone, describeImpactBar } from './bar-text.ts';
+import { useFailureImpact } from './use-failure-impact.ts';
 
 export interface FailureImpactBarProps {
   readonly servers: readonly ServerModel[];

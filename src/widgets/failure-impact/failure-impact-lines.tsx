@@ -4,15 +4,15 @@ import {
   storedTotals,
   type FailureImpact,
   type MetaImpact,
-} from '../../domain/cluster/failure-impact/failure-impact';
-import type { HealthMark as MarkValue, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { formatBytes, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { QuorumText } from '../quorum';
+} from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { HealthMark as MarkValue, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { QuorumText } from '#widgets/quorum.tsx';
 
 interface ImpactLine {
   readonly id: string;

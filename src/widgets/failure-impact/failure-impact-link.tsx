@@ -1,6 +1,6 @@
 import { FlaskConical } from 'lucide-react';
-import { ButtonLink } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Links to the failure impact of some servers. `href` comes from `paths.whatIf`. */
 export function FailureImpactLink({ href }: { readonly href: string }) {

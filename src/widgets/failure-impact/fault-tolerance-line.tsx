@@ -1,6 +1,6 @@
-import type { Summary } from '../../domain/cluster/model/summary';
-import { useTranslation } from '../../ui/translate';
-import { describeFaultTolerance } from './fault-tolerance-text';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { describeFaultTolerance } from './fault-tolerance-text.ts';
 
 interface FaultToleranceLineProps {
   readonly summary: Summary;

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { domainName, serverName } from '../../domain/base/ids';
-import { englishTranslator } from '../../testing/messages';
-import type { Translate } from '../../ui/translate';
-import { describeFaultTolerance } from './fault-tolerance-text';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeFaultTolerance } from './fault-tolerance-text.ts';
 
 let t: Translate;
 beforeAll(async () => {

@@ -1,8 +1,8 @@
-import type { ZoneResilience } from '../../domain/cluster/model/resilience';
-import type { Summary } from '../../domain/cluster/model/summary';
-import { literal } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
+import type { ZoneResilience } from '#domain/cluster/model/resilience.ts';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 type FaultToleranceInput = Pick<
   Summary,

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { zoneKinds } from '../../domain/cluster/model/zones';
-import { compareNames } from '../../lib/compare-names';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { zoneOf } from '../zone';
-import { ZoneButtons } from './zone-picks';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { zoneKinds } from '#domain/cluster/model/zones.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { zoneOf } from '#widgets/zone.ts';
+import { ZoneButtons } from './zone-picks.tsx';
 
 interface ServerPickerProps {
   readonly servers: readonly ServerModel[];

@@ -1,12 +1,12 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { CriticalSet, CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
-import type { Siblings } from '../../lib/names/siblings';
-import { formatList, joinFacts, joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { EmptyState } from '../../ui/empty-state';
-import { useSiblings } from '../../ui/names/name-scope';
-import { useTranslation } from '../../ui/translate';
-import { nameInWidth } from '../text-width';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { CriticalSet, CriticalSets } from '#domain/cluster/failure-impact/critical-sets.ts';
+import type { Siblings } from '#lib/names/siblings.ts';
+import { formatList, joinFacts, joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useSiblings } from '#ui/names/name-scope.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
 
 interface StoppingSetListProps {
   readonly found: CriticalSets;

@@ -1,10 +1,10 @@
 import { useCallback } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { failureImpactOf, type FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
-import { streamVote } from '../../domain/cluster/model/votes';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { mapInSteps } from '../../lib/steps';
-import { useSteps } from '../../ui/use-steps';
+import type { ServerName } from '#domain/base/ids.ts';
+import { failureImpactOf, type FailureImpact } from '#domain/cluster/failure-impact/failure-impact.ts';
+import { streamVote } from '#domain/cluster/model/votes.ts';
+import type { MetaGroup, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { mapInSteps } from '#lib/steps.ts';
+import { useSteps } from '#ui/use-steps.ts';
 
 const maxStreamsAtOnce = 1000;
 

@@ -1,9 +1,9 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { zoneKinds, type Zone } from '../../domain/cluster/model/zones';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { zoneKinds, type Zone } from '#domain/cluster/model/zones.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 interface PicksProps {
   readonly chosen: ReadonlySet<ServerName>;

@@ -1,7 +1,7 @@
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { RouteFate } from '../../domain/cluster/diagnosis/servers/route-evidence';
-import { describeFinding } from '../../text/findings/finding-text';
-import type { Translate } from '../../text/translator';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { RouteFate } from '#domain/cluster/diagnosis/servers/route-evidence.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import type { Translate } from '#text/translator.ts';
 
 export interface CauseText {
   /** `null`: the finding is its own explanation. */

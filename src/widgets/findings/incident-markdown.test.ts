@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { serverSubject } from '../../domain/cluster/diagnosis/subjects';
-import { aFinding, anIncident, aStream } from '../../testing/incidents';
-import { englishTranslator } from '../../testing/messages';
-import { incidentMarkdown } from './incident-markdown';
+import { serverName } from '#domain/base/ids.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { aFinding, anIncident, aStream } from '#testing/incidents.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { incidentMarkdown } from './incident-markdown.ts';
 
 const context = { cluster: 'C1', now: 120_000, isLive: true, url: 'https://console.test/#/x', hasSteps: true };
 

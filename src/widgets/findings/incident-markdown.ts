@@ -1,14 +1,14 @@
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import { timesOf } from '../../domain/cluster/diagnosis/outage-times';
-import { describeFinding } from '../../text/findings/finding-text';
-import { formatAge, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatExact, formatList, joinFacts, joinSentences, withLabel } from '../../text/locale';
-import type { Translate } from '../../text/translator';
-import { describeCause } from './cause-text';
-import { triageText, withPhase } from './incident-text';
-import { recoveryChecks } from './recovery-checks';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { timesOf } from '#domain/cluster/diagnosis/outage-times.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { formatAge, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatExact, formatList, joinFacts, joinSentences, withLabel } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import { describeCause } from './cause-text.ts';
+import { triageText, withPhase } from './incident-text.ts';
+import { recoveryChecks } from './recovery-checks.ts';
 
 interface SummaryContext {
   readonly cluster: string;

@@ -1,10 +1,10 @@
-import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
-import { leadFinding, type Incident, type Triage } from '../../domain/cluster/diagnosis/incident';
-import { describeFinding, findingHeadline } from '../../text/findings/finding-text';
-import { literal } from '../../text/literal';
-import { formatMoment, joinFacts } from '../../text/locale';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
+import type { Finding, Severity } from '#domain/cluster/diagnosis/finding.ts';
+import { leadFinding, type Incident, type Triage } from '#domain/cluster/diagnosis/incident.ts';
+import { describeFinding, findingHeadline } from '#text/findings/finding-text.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment, joinFacts } from '#text/locale.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
 
 export const severityTones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
 

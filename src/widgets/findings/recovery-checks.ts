@@ -1,11 +1,11 @@
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
-import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { isLossCode } from '../../domain/cluster/losses/loss';
-import { describeFinding } from '../../text/findings/finding-text';
-import { literal } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import type { Translate } from '../../text/translator';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { isLossCode } from '#domain/cluster/losses/loss.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
 
 export interface RecoveryCheck {
   readonly label: string;

@@ -1,9 +1,9 @@
-import { streamPlace } from '../../domain/base/ids';
-import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
-import { currentLeg, whereabouts } from '../../domain/handovers/course';
-import type { Handover, Leg, StreamInCluster } from '../../domain/handovers/handover';
-import { fullName } from '../../text/name-label';
-import type { Translate } from '../../text/translator';
+import { streamPlace } from '#domain/base/ids.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import { currentLeg, whereabouts } from '#domain/handovers/course.ts';
+import type { Handover, Leg, StreamInCluster } from '#domain/handovers/handover.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Translate } from '#text/translator.ts';
 
 /** Names the two streams of a leg, each with as much of its place as tells it from the other. */
 export function namesOfLeg(leg: Leg | undefined, accountName: (end: StreamInCluster) => string) {

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
-import { streamPlace } from '../../domain/base/ids';
-import { partOfSubject, type FindingRecord, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
-import { isOutage, type AffectedStreams, type IncidentRecord } from '../../domain/cluster/incidents/incident';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import { formatExact, formatList, joinFacts } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { Name } from '../name';
-import { useHasOneAccount } from '../one-account';
+import { streamPlace } from '#domain/base/ids.ts';
+import { partOfSubject, type FindingRecord, type PastIncident } from '#domain/cluster/diagnosis/finding-record.ts';
+import { isOutage, type AffectedStreams, type IncidentRecord } from '#domain/cluster/incidents/incident.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import { formatExact, formatList, joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { Name } from '#widgets/name.tsx';
+import { useHasOneAccount } from '#widgets/one-account.ts';
 import {
   incidentGaps,
   incidentLength,
@@ -16,7 +16,7 @@ import {
   incidentPeriod,
   incidentTitle,
   incidentTone,
-} from './incident-text';
+} from './incident-text.ts';
 
 interface IncidentLinks {
   readonly hrefOf: (place: ClusterPart) => string;

@@ -1,21 +1,21 @@
-import type { PastIncident } from '../../domain/cluster/diagnosis/finding-record';
+import type { PastIncident } from '#domain/cluster/diagnosis/finding-record.ts';
 import {
   extentInTime,
   isOutage,
   type IncidentRecord,
   type IncidentTime,
   type IncidentTimes,
-} from '../../domain/cluster/incidents/incident';
-import { findingHeadline } from '../../text/findings/finding-text';
-import { formatAge, formatDuration } from '../../text/format';
-import { joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import { withRange } from '../../text/paths';
-import { periodAround } from '../../text/typed-period';
-import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translate';
-import { formatWhen } from '../days';
-import { severityTones } from '../findings/incident-text';
+} from '#domain/cluster/incidents/incident.ts';
+import { findingHeadline } from '#text/findings/finding-text.ts';
+import { formatAge, formatDuration } from '#text/format.ts';
+import { joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { withRange } from '#text/paths.ts';
+import { periodAround } from '#text/typed-period.ts';
+import type { Tone } from '#ui/tone.ts';
+import type { Translate } from '#ui/translate.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { severityTones } from '#widgets/findings/incident-text.ts';
 
 export function incidentTone(incident: PastIncident): Tone {
   if ('code' in incident) return severityTones[incident.severity];

@@ -1,21 +1,21 @@
 import { useMemo, type ReactNode } from 'react';
-import { approximate } from '../../domain/base/count';
-import type { LagRow } from '../../domain/cluster/lag/lag-model';
-import { compareNames } from '../../lib/compare-names';
-import { formatCount, unknownText } from '../../text/format';
-import { formatMinute, formatExact } from '../../text/locale';
-import type { Column, Sort } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { AccountPrefix } from '../account-prefix';
-import { Age } from '../age';
-import { Crown } from '../crown';
-import { exportedLogLag, exportedPresence, exportedTime, storeLagFields } from '../exported';
-import { Name } from '../name';
-import { presenceTextClass } from '../presence';
-import { RaftLogIndicator, StreamDataIndicator } from '../replica-status';
-import { Status } from '../status';
-import { lagRowAttributes } from './board-text';
+import { approximate } from '#domain/base/count.ts';
+import type { LagRow } from '#domain/cluster/lag/lag-model.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { formatCount, unknownText } from '#text/format.ts';
+import { formatMinute, formatExact } from '#text/locale.ts';
+import type { Column, Sort } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Age } from '#widgets/age.tsx';
+import { Crown } from '#widgets/crown.tsx';
+import { exportedLogLag, exportedPresence, exportedTime, storeLagFields } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { presenceTextClass } from '#widgets/presence.tsx';
+import { RaftLogIndicator, StreamDataIndicator } from '#widgets/replica-status.tsx';
+import { Status } from '#widgets/status.tsx';
+import { lagRowAttributes } from './board-text.ts';
 
 export interface BoardTableProps {
   readonly rows: readonly LagRow[];

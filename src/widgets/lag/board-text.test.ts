@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lagBoard } from '../../domain/cluster/lag/board';
-import { LagHistory } from '../../domain/cluster/lag/history';
-import type { LagBoard } from '../../domain/cluster/lag/lag-model';
-import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
-import { englishTranslator } from '../../testing/messages';
-import { Replay } from '../../testing/replay';
-import { formatMoment } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { describeLagBoard, historyNote, lagRowAttributes } from './board-text';
+import { lagBoard } from '#domain/cluster/lag/board.ts';
+import { LagHistory } from '#domain/cluster/lag/history.ts';
+import type { LagBoard } from '#domain/cluster/lag/lag-model.ts';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { Replay } from '#testing/replay.ts';
+import { formatMoment } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describeLagBoard, historyNote, lagRowAttributes } from './board-text.ts';
 
 let t: Translate;
 beforeAll(async () => {

@@ -1,9 +1,9 @@
-import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { formatMoment, joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import type { Translate } from '../../ui/translate';
-import type { DataAttributes } from '../data-attributes';
+import type { LagBoard, LagRow } from '#domain/cluster/lag/lag-model.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { formatMoment, joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { DataAttributes } from '#widgets/data-attributes.ts';
 
 /** Summarises the board in one sentence: how many replicas lag, which lags most, and how many are unknown. */
 export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {

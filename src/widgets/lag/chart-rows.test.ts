@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { sampledRanges } from '../../domain/cluster/trends/trend';
-import { fc, test } from '../../testing/property';
-import { timeTicks } from '../../ui/time-chart/geometry';
-import { axisMax, chartRows, spread } from './chart-rows';
-import { windowOf } from './history-ranges';
-import { seriesStyles } from './series-style';
+import { serverName } from '#domain/base/ids.ts';
+import { sampledRanges } from '#domain/cluster/trends/trend.ts';
+import { fc, test } from '#testing/property.ts';
+import { timeTicks } from '#ui/time-chart/geometry.ts';
+import { axisMax, chartRows, spread } from './chart-rows.ts';
+import { windowOf } from './history-ranges.ts';
+import { seriesStyles } from './series-style.ts';
 
 const sample = (from: number, to: number, ...values: (number | null)[]) => ({ from, to, values });
 

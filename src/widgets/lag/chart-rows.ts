@@ -1,4 +1,4 @@
-import type { Sample } from '../../domain/cluster/lag/sample';
+import type { Sample } from '#domain/cluster/lag/sample.ts';
 
 /** A row of chart data: each series' value from a given time on. */
 export interface ChartRow {

@@ -1,7 +1,7 @@
-import type { LagGap } from '../../domain/cluster/lag/gaps';
-import type { SampleWindow } from '../../domain/cluster/lag/sample';
-import { plot } from './chart-size';
-import type { SeriesLine } from './series-legend';
+import type { LagGap } from '#domain/cluster/lag/gaps.ts';
+import type { SampleWindow } from '#domain/cluster/lag/sample.ts';
+import { plot } from './chart-size.ts';
+import type { SeriesLine } from './series-legend.tsx';
 
 export interface GapStripsProps {
   readonly strips: readonly { readonly line: SeriesLine; readonly gaps: readonly LagGap[] }[];

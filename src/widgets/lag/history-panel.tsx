@@ -1,32 +1,32 @@
 import { useMemo, useRef, type ReactNode } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { gapsOf } from '../../domain/cluster/lag/gaps';
-import type { LagSeries } from '../../domain/cluster/lag/lag-model';
-import { peakAndLatest, sampleSeries, stepsOf } from '../../domain/cluster/lag/sample';
-import { sampledRanges, type TimeRange } from '../../domain/cluster/trends/trend';
-import { literal } from '../../text/literal';
-import type { Translate } from '../../text/translator';
-import { EmptyState } from '../../ui/empty-state';
-import { lazyComponent } from '../../ui/lazy-component';
-import { Panel } from '../../ui/panel';
-import { Segmented } from '../../ui/segmented';
-import { Skeleton } from '../../ui/skeleton';
-import { useDrag } from '../../ui/time-chart/use-drag';
-import { useTranslation } from '../../ui/translate';
-import { useThrottled } from '../../ui/use-throttled';
-import { useWidth } from '../../ui/use-width';
-import { RangeSwitch } from '../trends/range-switch';
-import { replicaLabel } from './board-text';
-import { axisMax, chartRows } from './chart-rows';
-import { chartHeight, plot } from './chart-size';
-import { GapStrips } from './gap-strips';
-import { windowOf } from './history-ranges';
-import { HistoryTable } from './history-table';
-import { SeriesLegend } from './series-legend';
-import { seriesStyles } from './series-style';
+import type { ServerName } from '#domain/base/ids.ts';
+import { gapsOf } from '#domain/cluster/lag/gaps.ts';
+import type { LagSeries } from '#domain/cluster/lag/lag-model.ts';
+import { peakAndLatest, sampleSeries, stepsOf } from '#domain/cluster/lag/sample.ts';
+import { sampledRanges, type TimeRange } from '#domain/cluster/trends/trend.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#text/translator.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { lazyComponent } from '#ui/lazy-component.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useDrag } from '#ui/time-chart/use-drag.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useThrottled } from '#ui/use-throttled.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { RangeSwitch } from '#widgets/trends/range-switch.tsx';
+import { replicaLabel } from './board-text.ts';
+import { axisMax, chartRows } from './chart-rows.ts';
+import { chartHeight, plot } from './chart-size.ts';
+import { GapStrips } from './gap-strips.tsx';
+import { windowOf } from './history-ranges.ts';
+import { HistoryTable } from './history-table.tsx';
+import { SeriesLegend } from './series-legend.tsx';
+import { seriesStyles } from './series-style.ts';
 
 /** The chart library loads only when a chart is shown. */
-const LagChart = lazyComponent(async () => (await import('./lag-chart')).LagChart, <ChartPlaceholder />);
+const LagChart = lazyComponent(async () => (await import('./lag-chart.tsx')).LagChart, <ChartPlaceholder />);
 
 function ChartPlaceholder() {
   const { t } = useTranslation();

@@ -1,5 +1,5 @@
-import type { SampleWindow } from '../../domain/cluster/lag/sample';
-import { trendSpans, type TimeRange } from '../../domain/cluster/trends/trend';
+import type { SampleWindow } from '#domain/cluster/lag/sample.ts';
+import { trendSpans, type TimeRange } from '#domain/cluster/trends/trend.ts';
 
 /** The number of a chart's steps and of a table's rows. */
 const counts = {

@@ -1,10 +1,10 @@
-import type { SampleStep, SampleWindow } from '../../domain/cluster/lag/sample';
-import { formatCount } from '../../text/format';
-import { formatClock } from '../../text/locale';
-import type { NamedColumn } from '../../ui/data-table/column';
-import { TableTools } from '../../ui/data-table/table-tools';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { exportedTime } from '../exported';
+import type { SampleStep, SampleWindow } from '#domain/cluster/lag/sample.ts';
+import { formatCount } from '#text/format.ts';
+import { formatClock } from '#text/locale.ts';
+import type { NamedColumn } from '#ui/data-table/column.ts';
+import { TableTools } from '#ui/data-table/table-tools.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { exportedTime } from '#widgets/exported.ts';
 
 export interface HistoryTableProps {
   readonly caption: string;

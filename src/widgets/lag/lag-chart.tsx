@@ -1,14 +1,14 @@
 import { memo, useCallback } from 'react';
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
-import type { SampleWindow } from '../../domain/cluster/lag/sample';
-import { formatCount, formatCountParts, joinValueAndUnit } from '../../text/format';
-import { formatClock } from '../../text/locale';
-import { Deferred } from '../../ui/deferred';
-import { tickText, timeTicks } from '../../ui/time-chart/geometry';
-import { useTranslation } from '../../ui/translate';
-import type { ChartRow } from './chart-rows';
-import { chartHeight, plot } from './chart-size';
-import type { SeriesStyle } from './series-style';
+import type { SampleWindow } from '#domain/cluster/lag/sample.ts';
+import { formatCount, formatCountParts, joinValueAndUnit } from '#text/format.ts';
+import { formatClock } from '#text/locale.ts';
+import { Deferred } from '#ui/deferred.tsx';
+import { tickText, timeTicks } from '#ui/time-chart/geometry.ts';
+import { useTranslation } from '#ui/translate.ts';
+import type { ChartRow } from './chart-rows.ts';
+import { chartHeight, plot } from './chart-size.ts';
+import type { SeriesStyle } from './series-style.ts';
 
 export interface LagChartProps {
   readonly rows: readonly ChartRow[];

@@ -1,10 +1,10 @@
-import { formatCount } from '../../text/format';
-import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { spread } from './chart-rows';
-import { chartHeight, heightOf, plot } from './chart-size';
-import type { SeriesStyle } from './series-style';
+import { formatCount } from '#text/format.ts';
+import { Message } from '#ui/message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { spread } from './chart-rows.ts';
+import { chartHeight, heightOf, plot } from './chart-size.ts';
+import type { SeriesStyle } from './series-style.ts';
 
 export interface SeriesLine {
   readonly key: string;

@@ -1,5 +1,5 @@
-import type { ServerName } from '../../domain/base/ids';
-import { compareNames } from '../../lib/compare-names';
+import type { ServerName } from '#domain/base/ids.ts';
+import { compareNames } from '#lib/compare-names.ts';
 
 /**
  * A series' style. The colour identifies its server on every page; the dash distinguishes series on the same server.

@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
-import type { ServerLag } from '../../domain/cluster/lag/server-lag';
-import { compareNames } from '../../lib/compare-names';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { EmptyState } from '../../ui/empty-state';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { lagLine } from '../cluster-picture/server-texts';
-import { formatWhen } from '../days';
-import { exportedTime } from '../exported';
-import { figureColumn } from '../figure-column';
-import { nameCell } from '../name-cell';
-import { Status } from '../status';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { lagLine } from '#widgets/cluster-picture/server-texts.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { figureColumn } from '#widgets/figure-column.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { Status } from '#widgets/status.tsx';
 
 interface ServerLagTableProps {
   readonly rows: readonly ServerLag[];

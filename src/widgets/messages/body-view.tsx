@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import { likelyFormats, type BodyFormat } from '../../domain/messages/bodies/body-format';
-import type { BodyLine } from '../../domain/messages/bodies/lines';
-import { Segmented } from '../../ui/segmented';
-import { Skeleton } from '../../ui/skeleton';
-import { useTranslation } from '../../ui/translate';
-import { decodeBodyLines } from './decode-body';
-import { HexView } from './hex-view';
-import { TextView } from './text-view';
-import { TreeView } from './tree-view';
+import { likelyFormats, type BodyFormat } from '#domain/messages/bodies/body-format.ts';
+import type { BodyLine } from '#domain/messages/bodies/lines.ts';
+import { Segmented } from '#ui/segmented.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { decodeBodyLines } from './decode-body.ts';
+import { HexView } from './hex-view.tsx';
+import { TextView } from './text-view.tsx';
+import { TreeView } from './tree-view.tsx';
 
 interface BodyViewProps {
   readonly body: Uint8Array;

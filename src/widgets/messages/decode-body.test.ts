@@ -1,10 +1,10 @@
 import { encode as encodePack } from '@msgpack/msgpack';
 import { encode as encodeCbor } from 'cborg';
 import { describe, expect, it } from 'vitest';
-import type { BodyLine } from '../../domain/messages/bodies/lines';
-import { isCompleteMessagePack } from '../../domain/messages/bodies/message-pack';
-import { fc } from '../../testing/property';
-import { decodeBodyLines } from './decode-body';
+import type { BodyLine } from '#domain/messages/bodies/lines.ts';
+import { isCompleteMessagePack } from '#domain/messages/bodies/message-pack.ts';
+import { fc } from '#testing/property.ts';
+import { decodeBodyLines } from './decode-body.ts';
 
 const values = (lines: readonly BodyLine[] | null) =>
   lines?.flatMap(({ name, content }) => (content.kind === 'value' ? [`${name ?? ''}=${content.text}`] : [])).sort() ??

@@ -1,9 +1,9 @@
-import { maxBinaryDecodeBytes, maxTextBytes } from '../../domain/messages/bodies/body-format';
-import { jsonLines } from '../../domain/messages/bodies/json-lines';
-import type { BodyLine } from '../../domain/messages/bodies/lines';
-import { isCompleteMessagePack } from '../../domain/messages/bodies/message-pack';
-import { textOf } from '../../domain/messages/bodies/utf8';
-import { valueLines } from '../../domain/messages/bodies/value-lines';
+import { maxBinaryDecodeBytes, maxTextBytes } from '#domain/messages/bodies/body-format.ts';
+import { jsonLines } from '#domain/messages/bodies/json-lines.ts';
+import type { BodyLine } from '#domain/messages/bodies/lines.ts';
+import { isCompleteMessagePack } from '#domain/messages/bodies/message-pack.ts';
+import { textOf } from '#domain/messages/bodies/utf8.ts';
+import { valueLines } from '#domain/messages/bodies/value-lines.ts';
 
 /** Decodes a structured format into lines; `null` if the bytes are not in that format or exceed the size limit. */
 export async function decodeBodyLines(

@@ -1,6 +1,6 @@
-import { hexRow, hexRows } from '../../domain/messages/bodies/hex';
-import { useTranslation } from '../../ui/translate';
-import { VirtualLines } from '../../ui/virtual-lines';
+import { hexRow, hexRows } from '#domain/messages/bodies/hex.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { VirtualLines } from '#ui/virtual-lines.tsx';
 
 /** A hex dump with offsets, sixteen bytes per row. */
 export function HexView({ bytes }: { readonly bytes: Uint8Array }) {

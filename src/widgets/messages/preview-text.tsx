@@ -1,6 +1,6 @@
-import type { Preview } from '../../domain/messages/bodies/preview';
-import { literalContent } from '../../text/literal';
-import { useTranslation } from '../../ui/translate';
+import type { Preview } from '#domain/messages/bodies/preview.ts';
+import { literalContent } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** The start of a body, on one line. */
 export function PreviewText({ preview }: { readonly preview: Preview }) {

@@ -1,11 +1,11 @@
 import { useMemo, useRef } from 'react';
-import { maxTextBytes } from '../../domain/messages/bodies/body-format';
-import { wrapText } from '../../domain/messages/bodies/text-lines';
-import { textOf } from '../../domain/messages/bodies/utf8';
-import { literalContent } from '../../text/literal';
-import { useTranslation } from '../../ui/translate';
-import { useWidth } from '../../ui/use-width';
-import { VirtualLines } from '../../ui/virtual-lines';
+import { maxTextBytes } from '#domain/messages/bodies/body-format.ts';
+import { wrapText } from '#domain/messages/bodies/text-lines.ts';
+import { textOf } from '#domain/messages/bodies/utf8.ts';
+import { literalContent } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { VirtualLines } from '#ui/virtual-lines.tsx';
 
 /** The character width of `type-mono`, in px. */
 const characterWidth = 7.2;

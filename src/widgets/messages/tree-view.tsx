@@ -1,10 +1,10 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { initialFolds, visibleLines, type BodyLine } from '../../domain/messages/bodies/lines';
-import { literalContent } from '../../text/literal';
-import { Button } from '../../ui/button';
-import { useTranslation } from '../../ui/translate';
-import { VirtualLines } from '../../ui/virtual-lines';
+import { initialFolds, visibleLines, type BodyLine } from '#domain/messages/bodies/lines.ts';
+import { literalContent } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { VirtualLines } from '#ui/virtual-lines.tsx';
 
 const noFolds: ReadonlySet<number> = new Set();
 /** Maximum characters shown of one value. */

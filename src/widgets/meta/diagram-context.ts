@@ -1,6 +1,6 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
-import type { RovingFocus } from './use-roving-focus';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import type { RovingFocus } from './use-roving-focus.ts';
 
 /** The servers selected in a diagram. */
 export interface DiagramSelection {

@@ -1,14 +1,14 @@
 import { clsx } from 'clsx';
 import { Fragment, type ReactNode } from 'react';
-import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
-import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
-import { useTranslation } from '../../ui/translate';
-import { Crown } from '../crown';
-import { Name } from '../name';
-import { usePeerStatusText } from '../use-peer-status-text';
-import type { MetaDiagramContext } from './diagram-context';
-import { outsideName, PeerCircle, PeerNode, peerTextClass } from './peer';
-import { ZoneLabel } from './zone-label';
+import { peerKey, type MetaCluster, type MetaZone } from '#domain/cluster/meta/arrange.ts';
+import type { MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { usePeerStatusText } from '#widgets/use-peer-status-text.ts';
+import type { MetaDiagramContext } from './diagram-context.ts';
+import { outsideName, PeerCircle, PeerNode, peerTextClass } from './peer.tsx';
+import { ZoneLabel } from './zone-label.tsx';
 
 /** The minimum and the comfortable width of the text below a circle, in px. */
 const narrow = 94;

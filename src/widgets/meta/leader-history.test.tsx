@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import type { LeaderSpan } from '../../domain/cluster/meta/leader-history';
-import { at, peerOf } from '../../testing/builders';
-import { loadEnglishMessages } from '../../testing/messages';
-import { MetaLeaderHistory } from './leader-history';
-import { MetaTimeline } from './timeline';
+import { serverName } from '#domain/base/ids.ts';
+import type { LeaderSpan } from '#domain/cluster/meta/leader-history.ts';
+import { at, peerOf } from '#testing/builders.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { MetaLeaderHistory } from './leader-history.tsx';
+import { MetaTimeline } from './timeline.tsx';
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: at(100_000) });

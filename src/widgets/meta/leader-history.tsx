@@ -1,14 +1,14 @@
 import { Crown } from 'lucide-react';
 import { Fragment } from 'react';
-import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
-import { formatAge, formatDuration } from '../../text/format';
-import { formatClock, formatExact } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { DayRow } from '../days';
-import { Name } from '../name';
+import type { LeaderHistory, LeaderSpan } from '#domain/cluster/meta/leader-history.ts';
+import { formatAge, formatDuration } from '#text/format.ts';
+import { formatClock, formatExact } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Message } from '#ui/message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { DayRow } from '#widgets/days.tsx';
+import { Name } from '#widgets/name.tsx';
 
 interface MetaLeaderHistoryProps {
   readonly spans: LeaderHistory['spans'];

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
-import { Crown } from '../crown';
-import { Name } from '../name';
-import { zoneOf } from '../zone';
-import type { MetaDiagramContext } from './diagram-context';
-import { outsideName, PeerCircle, PeerNode } from './peer';
+import type { MetaGroup, MetaPeer, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { Message } from '#ui/message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { zoneOf } from '#widgets/zone.ts';
+import type { MetaDiagramContext } from './diagram-context.ts';
+import { outsideName, PeerCircle, PeerNode } from './peer.tsx';
 
 interface LeaderSlotProps {
   readonly meta: MetaGroup;

@@ -1,9 +1,9 @@
-import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
-import { useTranslation } from '../../ui/translate';
-import { Crown } from '../crown';
-import { Name } from '../name';
-import { QuorumText } from '../quorum';
-import { Status } from '../status';
+import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { QuorumText } from '#widgets/quorum.tsx';
+import { Status } from '#widgets/status.tsx';
 
 /** Shows the meta leader and the quorum. `isDrawn`: a drawing beside it shows the leader already. */
 export function MetaLeader({ meta, isDrawn = false }: { readonly meta: MetaGroup; readonly isDrawn?: boolean }) {

@@ -3,13 +3,13 @@ import { cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { ServerName } from '../../domain/base/ids';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { aCluster, type TestCluster } from '../../testing/builders';
-import { loadEnglishMessages } from '../../testing/messages';
-import { fixtureNow, modelFixture } from '../../testing/model-fixtures';
-import { modelOf } from '../../testing/replay';
-import { MetaDiagram } from './meta-diagram';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { fixtureNow, modelFixture } from '#testing/model-fixtures.ts';
+import { modelOf } from '#testing/replay.ts';
+import { MetaDiagram } from './meta-diagram.tsx';
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: fixtureNow });

@@ -1,15 +1,15 @@
 import { useMemo, useRef, type ReactNode } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { arrangeMetaGroup } from '../../domain/cluster/meta/arrange';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useTranslation } from '../../ui/translate';
-import { useWidth } from '../../ui/use-width';
-import type { DiagramSelection, MetaDiagramContext } from './diagram-context';
-import { fanCapacity, MetaFan } from './fan';
-import { LeaderSlot } from './leader-slot';
-import { MetaNonPeers } from './non-peers';
-import { useRovingFocus } from './use-roving-focus';
-import { MetaZoneGrid } from './zone-grid';
+import type { ServerName } from '#domain/base/ids.ts';
+import { arrangeMetaGroup } from '#domain/cluster/meta/arrange.ts';
+import type { MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useWidth } from '#ui/use-width.ts';
+import type { DiagramSelection, MetaDiagramContext } from './diagram-context.ts';
+import { fanCapacity, MetaFan } from './fan.tsx';
+import { LeaderSlot } from './leader-slot.tsx';
+import { MetaNonPeers } from './non-peers.tsx';
+import { useRovingFocus } from './use-roving-focus.ts';
+import { MetaZoneGrid } from './zone-grid.tsx';
 
 export interface MetaDiagramProps {
   readonly meta: MetaGroup;

@@ -1,8 +1,8 @@
-import type { Summary } from '../../domain/cluster/model/summary';
-import { literal } from '../../text/literal';
-import { formatList } from '../../text/locale';
-import { EmptyState } from '../../ui/empty-state';
-import { useTranslation } from '../../ui/translate';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Shown when there is no meta group. A standalone server needs none. */
 export function NoMeta({ alone }: Pick<Summary, 'alone'>) {

@@ -1,9 +1,9 @@
-import type { NonPeerServer } from '../../domain/cluster/meta/arrange';
-import { literal } from '../../text/literal';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import type { MetaDiagramContext } from './diagram-context';
+import type { NonPeerServer } from '#domain/cluster/meta/arrange.ts';
+import { literal } from '#text/literal.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import type { MetaDiagramContext } from './diagram-context.ts';
 
 interface MetaNonPeersProps {
   readonly outsiders: readonly NonPeerServer[];

@@ -1,16 +1,16 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { peerKey } from '../../domain/cluster/meta/arrange';
-import type { HealthMark as MarkValue, MetaPeer } from '../../domain/cluster/model/cluster-model';
-import { literal } from '../../text/literal';
-import { formatList, withLabel } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { peerAttributes } from '../data-attributes';
-import { peerMark } from '../presence';
-import { usePeerStatusText } from '../use-peer-status-text';
-import type { MetaDiagramContext } from './diagram-context';
+import { peerKey } from '#domain/cluster/meta/arrange.ts';
+import type { HealthMark as MarkValue, MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, withLabel } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { peerAttributes } from '#widgets/data-attributes.ts';
+import { peerMark } from '#widgets/presence.tsx';
+import { usePeerStatusText } from '#widgets/use-peer-status-text.ts';
+import type { MetaDiagramContext } from './diagram-context.ts';
 
 interface PeerNodeProps {
   readonly peer: MetaPeer;

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import type { Quorum } from '../../domain/cluster/raft/quorum';
-import { QuorumText } from '../quorum';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import { QuorumText } from '#widgets/quorum.tsx';
 
 /** More peers cannot be distinguished in such a small bar. */
 const maxPeersDrawn = 120;

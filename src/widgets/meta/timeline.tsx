@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { localMs } from '../../domain/base/time';
-import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
-import { formatDuration } from '../../text/format';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { formatWhen } from '../days';
-import { Name } from '../name';
+import { localMs } from '#domain/base/time.ts';
+import type { LeaderHistory, LeaderSpan } from '#domain/cluster/meta/leader-history.ts';
+import { formatDuration } from '#text/format.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { Name } from '#widgets/name.tsx';
 
 /** Spans that cover at least this percentage of the timeline are labelled. */
 const minLabelledPercent = 9;

@@ -1,15 +1,15 @@
 import { clsx } from 'clsx';
-import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
-import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { Crown } from '../crown';
-import { Name } from '../name';
-import { peerMark } from '../presence';
-import { usePeerStatusText } from '../use-peer-status-text';
-import type { MetaDiagramContext } from './diagram-context';
-import { PeerNode, peerTextClass } from './peer';
-import { ZoneLabel, ZoneResponding } from './zone-label';
+import { peerKey, type MetaCluster, type MetaZone } from '#domain/cluster/meta/arrange.ts';
+import type { MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { peerMark } from '#widgets/presence.tsx';
+import { usePeerStatusText } from '#widgets/use-peer-status-text.ts';
+import type { MetaDiagramContext } from './diagram-context.ts';
+import { PeerNode, peerTextClass } from './peer.tsx';
+import { ZoneLabel, ZoneResponding } from './zone-label.tsx';
 
 interface MetaZoneGridProps {
   readonly clusters: readonly MetaCluster[];

@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
-import type { ServerName } from '../../domain/base/ids';
-import { respondingIn, type MetaZone } from '../../domain/cluster/meta/arrange';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import type { MetaDiagramContext } from './diagram-context';
+import type { ServerName } from '#domain/base/ids.ts';
+import { respondingIn, type MetaZone } from '#domain/cluster/meta/arrange.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import type { MetaDiagramContext } from './diagram-context.ts';
 
 interface ZoneLabelProps {
   /** Empty if there is no tag; `null` if the servers' location is unknown. */

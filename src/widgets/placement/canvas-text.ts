@@ -1,6 +1,6 @@
-import type { Siblings } from '../../lib/names/siblings';
-import { onHolderChange } from '../../lib/storage';
-import { shortName } from '../../text/name-label';
+import type { Siblings } from '#lib/names/siblings.ts';
+import { onHolderChange } from '#lib/storage.ts';
+import { shortName } from '#text/name-label.ts';
 
 /** Measuring text is slower than drawing it, so up to this many results are cached per font. */
 const maxCachedTexts = 4_000;

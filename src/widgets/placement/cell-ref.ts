@@ -1,6 +1,6 @@
 import { createStore, useStore, type StoreApi } from 'zustand';
-import type { ConsumerName, ServerName, StreamKey } from '../../domain/base/ids';
-import type { MatrixLine } from './matrix-lines';
+import type { ConsumerName, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { MatrixLine } from './matrix-lines.ts';
 
 /** One cell: a stream or one of its consumers on a server. */
 export interface MatrixCellRef {

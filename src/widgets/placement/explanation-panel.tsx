@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react';
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import type { PlacementCell } from '../../domain/cluster/placement/cell';
-import type { PlacementContext } from '../../domain/cluster/placement/constraints';
-import type { PlacementExplanation } from '../../domain/cluster/placement/explain';
-import { unknownText } from '../../text/format';
-import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { Message } from '../../ui/message';
-import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { Age } from '../age';
-import { Name } from '../name';
-import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../replica-status';
-import { describePlacementCell } from './explanation-text';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { PlacementCell } from '#domain/cluster/placement/cell.ts';
+import type { PlacementContext } from '#domain/cluster/placement/constraints.ts';
+import type { PlacementExplanation } from '#domain/cluster/placement/explain.ts';
+import { unknownText } from '#text/format.ts';
+import { KeyValues, type KeyValue } from '#ui/key-values.tsx';
+import { Message } from '#ui/message.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { Name } from '#widgets/name.tsx';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '#widgets/replica-status.tsx';
+import { describePlacementCell } from './explanation-text.ts';
 
 export interface ExplanationPanelProps {
   readonly explanation: PlacementExplanation;

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { placementContext } from '../../domain/cluster/placement/constraints';
-import { explain } from '../../domain/cluster/placement/explain';
-import { placementRow } from '../../domain/cluster/placement/row';
-import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { englishTranslator } from '../../testing/messages';
-import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
-import type { Translate } from '../../ui/translate';
-import { describePlacementCell } from './explanation-text';
+import { serverName } from '#domain/base/ids.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import { explain } from '#domain/cluster/placement/explain.ts';
+import { placementRow } from '#domain/cluster/placement/row.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { oneStream, serversWith, theStream, type ServerChange } from '#testing/placement.ts';
+import type { Translate } from '#ui/translate.ts';
+import { describePlacementCell } from './explanation-text.ts';
 
 let t: Translate;
 beforeAll(async () => {

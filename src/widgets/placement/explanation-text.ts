@@ -1,16 +1,16 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   freeBytes,
   tagOf,
   type PlacementContext,
   type PlacementObstacle,
-} from '../../domain/cluster/placement/constraints';
-import type { PlacementExplanation } from '../../domain/cluster/placement/explain';
-import { formatBytes, formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, joinFacts, withLabel } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
+} from '#domain/cluster/placement/constraints.ts';
+import type { PlacementExplanation } from '#domain/cluster/placement/explain.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts, withLabel } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Maximum names that fit in a sentence. */
 const maxNamesShown = 4;

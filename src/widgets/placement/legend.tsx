@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import type { CellState } from '../../domain/cluster/placement/cell';
-import type { Heat } from '../../domain/cluster/placement/heat';
-import { useTranslation } from '../../ui/translate';
-import { heatText } from './use-matrix-labels';
+import type { CellState } from '#domain/cluster/placement/cell.ts';
+import type { Heat } from '#domain/cluster/placement/heat.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { heatText } from './use-matrix-labels.ts';
 
 const swatches: readonly (readonly [CellState, string])[] = [
   ['leader', 'bg-ramp-4'],

@@ -2,14 +2,14 @@
 import { cleanup, render } from '@testing-library/react';
 import { renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { loadEnglishMessages } from '../../testing/messages';
-import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
-import { placed } from '../../testing/placement';
-import { cellRefOn } from './cell-ref';
-import { MatrixAriaGrid } from './matrix-aria-grid';
-import { linesOf } from './matrix-lines';
-import { useMatrixLabels } from './use-matrix-labels';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { modelFixture, type FixtureName } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { cellRefOn } from './cell-ref.ts';
+import { MatrixAriaGrid } from './matrix-aria-grid.tsx';
+import { linesOf } from './matrix-lines.ts';
+import { useMatrixLabels } from './use-matrix-labels.ts';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,15 +1,15 @@
 import { memo } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import type { PlacementCell } from '../../domain/cluster/placement/cell';
-import type { PlacementRow } from '../../domain/cluster/placement/row';
-import { literal } from '../../text/literal';
-import { withLabel } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { isAt, type MatrixCellRef } from './cell-ref';
-import type { MatrixLine } from './matrix-lines';
-import type { MatrixLabels } from './matrix-text';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { PlacementCell } from '#domain/cluster/placement/cell.ts';
+import type { PlacementRow } from '#domain/cluster/placement/row.ts';
+import { literal } from '#text/literal.ts';
+import { withLabel } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { isAt, type MatrixCellRef } from './cell-ref.ts';
+import type { MatrixLine } from './matrix-lines.ts';
+import type { MatrixLabels } from './matrix-text.ts';
 
 export interface MatrixAriaGridProps {
   readonly lines: readonly MatrixLine[];

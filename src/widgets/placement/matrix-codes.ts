@@ -1,8 +1,8 @@
-import type { ServerName } from '../../domain/base/ids';
-import { cellStates, type CellState, type PlacementCell } from '../../domain/cluster/placement/cell';
-import { heatLevel, heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
-import type { PlacementRow } from '../../domain/cluster/placement/row';
-import type { MatrixLine } from './matrix-lines';
+import type { ServerName } from '#domain/base/ids.ts';
+import { cellStates, type CellState, type PlacementCell } from '#domain/cluster/placement/cell.ts';
+import { heatLevel, heatOf, type Heat, type RateOf } from '#domain/cluster/placement/heat.ts';
+import type { PlacementRow } from '#domain/cluster/placement/row.ts';
+import type { MatrixLine } from './matrix-lines.ts';
 
 const stateCode: ReadonlyMap<CellState, number> = new Map(cellStates.map((state, index) => [state, index]));
 /** Column index of a server without a column: beyond every edge. */

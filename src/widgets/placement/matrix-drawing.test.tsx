@@ -1,15 +1,15 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { noSiblings } from '../../lib/names/siblings';
-import { modelFixture } from '../../testing/model-fixtures';
-import { placed } from '../../testing/placement';
-import { CellCodes } from './matrix-codes';
-import { MatrixDrawing } from './matrix-drawing';
-import { geometry } from './matrix-geometry';
-import { layOutLines, linesOf, type Zoom } from './matrix-lines';
-import { inks, type Palette } from './matrix-palette';
-import type { MatrixViewport, Scene } from './matrix-pixels';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { noSiblings } from '#lib/names/siblings.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { CellCodes } from './matrix-codes.ts';
+import { MatrixDrawing } from './matrix-drawing.ts';
+import { geometry } from './matrix-geometry.ts';
+import { layOutLines, linesOf, type Zoom } from './matrix-lines.ts';
+import { inks, type Palette } from './matrix-palette.ts';
+import type { MatrixViewport, Scene } from './matrix-pixels.ts';
 
 const palette = Object.fromEntries(
   inks.map((name, index) => [name, { pixel: index + 1, css: name, on: name }]),

@@ -1,9 +1,9 @@
-import { noSiblings } from '../../lib/names/siblings';
-import { widthInCharacters } from '../text-width';
-import { leftFor, longestOf } from './matrix-geometry';
-import { layOutLines, zooms, type LineLayout } from './matrix-lines';
-import { paintPixels, type MatrixViewport, type Scene } from './matrix-pixels';
-import { drawText, type MatrixLabels } from './matrix-text';
+import { noSiblings } from '#lib/names/siblings.ts';
+import { widthInCharacters } from '#widgets/text-width.ts';
+import { leftFor, longestOf } from './matrix-geometry.ts';
+import { layOutLines, zooms, type LineLayout } from './matrix-lines.ts';
+import { paintPixels, type MatrixViewport, type Scene } from './matrix-pixels.ts';
+import { drawText, type MatrixLabels } from './matrix-text.ts';
 
 /**
  * Keeps a canvas in sync with its view, drawing at most once per frame. The pixel buffer is reallocated only when the

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/cluster/placement/totals';
-import { formatBytesParts, formatCount, joinValueAndUnit } from '../../text/format';
-import { formatDecimal, joinFacts } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { minTextColumnWidth, type Geometry } from './matrix-geometry';
+import { measured, skewOf, type ColumnTotals, type Measure } from '#domain/cluster/placement/totals.ts';
+import { formatBytesParts, formatCount, joinValueAndUnit } from '#text/format.ts';
+import { formatDecimal, joinFacts } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { minTextColumnWidth, type Geometry } from './matrix-geometry.ts';
 
 export interface MatrixFootProps {
   readonly geometry: Geometry;

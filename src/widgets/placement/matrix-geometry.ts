@@ -1,5 +1,5 @@
-import type { Siblings } from '../../lib/names/siblings';
-import { widthInCharacters } from '../text-width';
+import type { Siblings } from '#lib/names/siblings.ts';
+import { widthInCharacters } from '#widgets/text-width.ts';
 
 /** The matrix's horizontal layout, in CSS px. */
 export interface Geometry {

@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import type { PlacementColumn } from '../../domain/cluster/placement/columns';
-import { joinFacts } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { Crown } from '../crown';
-import { Name } from '../name';
-import { minTextColumnWidth, type Geometry } from './matrix-geometry';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { PlacementColumn } from '#domain/cluster/placement/columns.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { minTextColumnWidth, type Geometry } from './matrix-geometry.ts';
 
 export interface MatrixHeadProps {
   readonly geometry: Geometry;

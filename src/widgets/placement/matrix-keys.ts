@@ -1,4 +1,4 @@
-import { zooms, type MatrixLine, type Zoom } from './matrix-lines';
+import { zooms, type MatrixLine, type Zoom } from './matrix-lines.ts';
 
 /** Returns the next zoom level for `+` or `-`; `null` for other keys or at the limit. */
 export function zoomAfterKey(key: string, zoom: Zoom): Zoom | null {

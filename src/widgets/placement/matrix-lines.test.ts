@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { modelFixture } from '../../testing/model-fixtures';
-import { placed } from '../../testing/placement';
-import { fc, test } from '../../testing/property';
-import { cellAfterKey, zoomAfterKey } from './matrix-keys';
-import { headsOf, headsWithin, layOutLines, lineAt, linesOf, zooms } from './matrix-lines';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { fc, test } from '#testing/property.ts';
+import { cellAfterKey, zoomAfterKey } from './matrix-keys.ts';
+import { headsOf, headsWithin, layOutLines, lineAt, linesOf, zooms } from './matrix-lines.ts';
 
 const { rows, columns } = placed(modelFixture('healthy'));
 const groups = arrange(rows, { group: 'account', sort: 'name', descending: false, search: '' });

@@ -1,8 +1,8 @@
-import type { StreamKey } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
-import type { RowGroup } from '../../domain/cluster/placement/arrange';
-import { consumerCells, type PlacementCell } from '../../domain/cluster/placement/cell';
-import type { PlacementRow } from '../../domain/cluster/placement/row';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { RowGroup } from '#domain/cluster/placement/arrange.ts';
+import { consumerCells, type PlacementCell } from '#domain/cluster/placement/cell.ts';
+import type { PlacementRow } from '#domain/cluster/placement/row.ts';
 
 /** One line of the matrix. */
 export type MatrixLine =

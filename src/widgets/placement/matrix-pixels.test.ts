@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { arrange } from '../../domain/cluster/placement/arrange';
-import { cellStates, type CellState, type PlacementCell } from '../../domain/cluster/placement/cell';
-import { maxHeat } from '../../domain/cluster/placement/heat';
-import type { PlacementRow } from '../../domain/cluster/placement/row';
-import { modelFixture } from '../../testing/model-fixtures';
-import { placed } from '../../testing/placement';
-import { CellCodes, levelOf, stateOf } from './matrix-codes';
-import { columnAt, geometry } from './matrix-geometry';
-import { layOutLines, linesOf, type Zoom } from './matrix-lines';
-import { inks, type InkName, type Palette } from './matrix-palette';
-import { fillOf, paintPixels, type MatrixViewport } from './matrix-pixels';
+import { arrange } from '#domain/cluster/placement/arrange.ts';
+import { cellStates, type CellState, type PlacementCell } from '#domain/cluster/placement/cell.ts';
+import { maxHeat } from '#domain/cluster/placement/heat.ts';
+import type { PlacementRow } from '#domain/cluster/placement/row.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { CellCodes, levelOf, stateOf } from './matrix-codes.ts';
+import { columnAt, geometry } from './matrix-geometry.ts';
+import { layOutLines, linesOf, type Zoom } from './matrix-lines.ts';
+import { inks, type InkName, type Palette } from './matrix-palette.ts';
+import { fillOf, paintPixels, type MatrixViewport } from './matrix-pixels.ts';
 
 const palette = Object.fromEntries(
   inks.map((name, index) => [name, { pixel: index + 1, css: name, on: name }]),

@@ -1,8 +1,8 @@
-import type { CellState } from '../../domain/cluster/placement/cell';
-import { levelOf, stateOf, type CellCodes } from './matrix-codes';
-import type { Geometry } from './matrix-geometry';
-import { headsWithin, lineAt, textRow, type LineLayout } from './matrix-lines';
-import type { InkName, Palette } from './matrix-palette';
+import type { CellState } from '#domain/cluster/placement/cell.ts';
+import { levelOf, stateOf, type CellCodes } from './matrix-codes.ts';
+import type { Geometry } from './matrix-geometry.ts';
+import { headsWithin, lineAt, textRow, type LineLayout } from './matrix-lines.ts';
+import type { InkName, Palette } from './matrix-palette.ts';
 
 /** The visible part of the matrix and its highlights. Indices refer to lines and columns; -1 means none. */
 export interface MatrixViewport {

@@ -1,12 +1,12 @@
-import type { RowGroup } from '../../domain/cluster/placement/arrange';
-import type { PlacementCell } from '../../domain/cluster/placement/cell';
-import type { FaultTolerance, PlacementRow } from '../../domain/cluster/placement/row';
-import type { Siblings } from '../../lib/names/siblings';
-import { formatCount, formatCountParts, joinValueAndUnit } from '../../text/format';
-import { CanvasTextWriter } from './canvas-text';
-import { stateOf } from './matrix-codes';
-import { headsWithin, lineAt, textRow, type MatrixLine } from './matrix-lines';
-import { fillOf, type MatrixViewport, type Scene } from './matrix-pixels';
+import type { RowGroup } from '#domain/cluster/placement/arrange.ts';
+import type { PlacementCell } from '#domain/cluster/placement/cell.ts';
+import type { FaultTolerance, PlacementRow } from '#domain/cluster/placement/row.ts';
+import type { Siblings } from '#lib/names/siblings.ts';
+import { formatCount, formatCountParts, joinValueAndUnit } from '#text/format.ts';
+import { CanvasTextWriter } from './canvas-text.ts';
+import { stateOf } from './matrix-codes.ts';
+import { headsWithin, lineAt, textRow, type MatrixLine } from './matrix-lines.ts';
+import { fillOf, type MatrixViewport, type Scene } from './matrix-pixels.ts';
 
 /** The localised texts drawn on the canvas. */
 export interface MatrixLabels {

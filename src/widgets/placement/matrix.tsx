@@ -9,28 +9,28 @@ import {
   type KeyboardEvent,
   type Ref,
 } from 'react';
-import type { ServerName, StreamKey } from '../../domain/base/ids';
-import type { Grouping, RowGroup } from '../../domain/cluster/placement/arrange';
-import type { PlacementColumn } from '../../domain/cluster/placement/columns';
-import type { Heat, RateOf } from '../../domain/cluster/placement/heat';
-import type { ColumnTotals, Measure } from '../../domain/cluster/placement/totals';
-import { literal } from '../../text/literal';
-import { useListEntry } from '../../ui/data-table/use-list-entry';
-import { useTranslation } from '../../ui/translate';
-import { widthInCharacters } from '../text-width';
-import { cellRefOn, hoverCell, isAt, isSameCell, type HoverStore, type MatrixCellRef } from './cell-ref';
-import { MatrixAriaGrid } from './matrix-aria-grid';
-import { CellCodes } from './matrix-codes';
-import { MatrixDrawing, renderMatrixPng } from './matrix-drawing';
-import { footRow, MatrixFoot } from './matrix-foot';
-import { columnAt, geometry as geometryOf, longestOf } from './matrix-geometry';
-import { MatrixHead } from './matrix-head';
-import { cellAfterKey, zoomAfterKey } from './matrix-keys';
-import { headsOf, layOutLines, lineAt, linesOf, type Expanded, type Zoom } from './matrix-lines';
-import { useMatrixLabels } from './use-matrix-labels';
-import { usePalette } from './use-palette';
-import { useSize } from './use-size';
-import { useZoomWheel } from './use-zoom-wheel';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { Grouping, RowGroup } from '#domain/cluster/placement/arrange.ts';
+import type { PlacementColumn } from '#domain/cluster/placement/columns.ts';
+import type { Heat, RateOf } from '#domain/cluster/placement/heat.ts';
+import type { ColumnTotals, Measure } from '#domain/cluster/placement/totals.ts';
+import { literal } from '#text/literal.ts';
+import { useListEntry } from '#ui/data-table/use-list-entry.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { widthInCharacters } from '#widgets/text-width.ts';
+import { cellRefOn, hoverCell, isAt, isSameCell, type HoverStore, type MatrixCellRef } from './cell-ref.ts';
+import { MatrixAriaGrid } from './matrix-aria-grid.tsx';
+import { CellCodes } from './matrix-codes.ts';
+import { MatrixDrawing, renderMatrixPng } from './matrix-drawing.ts';
+import { footRow, MatrixFoot } from './matrix-foot.tsx';
+import { columnAt, geometry as geometryOf, longestOf } from './matrix-geometry.ts';
+import { MatrixHead } from './matrix-head.tsx';
+import { cellAfterKey, zoomAfterKey } from './matrix-keys.ts';
+import { headsOf, layOutLines, lineAt, linesOf, type Expanded, type Zoom } from './matrix-lines.ts';
+import { useMatrixLabels } from './use-matrix-labels.ts';
+import { usePalette } from './use-palette.ts';
+import { useSize } from './use-size.ts';
+import { useZoomWheel } from './use-zoom-wheel.ts';
 
 export interface MatrixProps {
   readonly label: string;

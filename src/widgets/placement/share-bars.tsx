@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/cluster/placement/totals';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { shareText, totalText } from './matrix-foot';
+import { measured, skewOf, type ColumnTotals, type Measure } from '#domain/cluster/placement/totals.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { shareText, totalText } from './matrix-foot.tsx';
 
 export interface ShareBarsProps {
   readonly totals: readonly ColumnTotals[];

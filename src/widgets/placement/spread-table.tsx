@@ -1,17 +1,17 @@
 import { Fragment, useMemo, type ReactNode } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import type { PlacementRow } from '../../domain/cluster/placement/row';
-import { replicasByZone, spreadKinds, type ZoneSpread } from '../../domain/cluster/placement/zones';
-import { literal } from '../../text/literal';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { exportedTime, exportedTolerance } from '../exported';
-import { Name } from '../name';
-import { nameCell } from '../name-cell';
-import { replicasWidth } from '../replica-summary';
-import { Status } from '../status';
-import { faultToleranceLabel } from './use-matrix-labels';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { PlacementRow } from '#domain/cluster/placement/row.ts';
+import { replicasByZone, spreadKinds, type ZoneSpread } from '#domain/cluster/placement/zones.ts';
+import { literal } from '#text/literal.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { exportedTime, exportedTolerance } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { replicasWidth } from '#widgets/replica-summary.tsx';
+import { Status } from '#widgets/status.tsx';
+import { faultToleranceLabel } from './use-matrix-labels.ts';
 
 export interface Spread {
   readonly row: PlacementRow;

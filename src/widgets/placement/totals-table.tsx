@@ -6,14 +6,14 @@ import {
   type ColumnTotals,
   type Measure,
   type Skew,
-} from '../../domain/cluster/placement/totals';
-import type { Column } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { Mark } from '../../ui/mark';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { exportedPresence, exportedTime } from '../exported';
-import { Name } from '../name';
-import { shareText, totalText } from './matrix-foot';
+} from '#domain/cluster/placement/totals.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { exportedPresence, exportedTime } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { shareText, totalText } from './matrix-foot.tsx';
 
 interface TotalsRow {
   readonly totals: ColumnTotals;

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
-import { conditions, type Condition } from '../../domain/cluster/model/health';
-import { sizeSteps, type Grouping, type RowGroup } from '../../domain/cluster/placement/arrange';
-import type { PlacementCell } from '../../domain/cluster/placement/cell';
-import { heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
-import type { FaultTolerance } from '../../domain/cluster/placement/row';
-import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinValueAndUnit } from '../../text/format';
-import { fullName } from '../../text/name-label';
-import { useSiblings } from '../../ui/names/name-scope';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { useHasOneAccount } from '../one-account';
-import type { MatrixLabels } from './matrix-text';
+import { conditions, type Condition } from '#domain/cluster/model/health.ts';
+import { sizeSteps, type Grouping, type RowGroup } from '#domain/cluster/placement/arrange.ts';
+import type { PlacementCell } from '#domain/cluster/placement/cell.ts';
+import { heatOf, type Heat, type RateOf } from '#domain/cluster/placement/heat.ts';
+import type { FaultTolerance } from '#domain/cluster/placement/row.ts';
+import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import { fullName } from '#text/name-label.ts';
+import { useSiblings } from '#ui/names/name-scope.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useHasOneAccount } from '#widgets/one-account.ts';
+import type { MatrixLabels } from './matrix-text.ts';
 
 /** Returns the matrix's localised texts. */
 export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): MatrixLabels {

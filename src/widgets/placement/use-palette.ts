@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { clearTextWidthCache } from './canvas-text';
-import { readPalette, type Palette } from './matrix-palette';
+import { clearTextWidthCache } from './canvas-text.ts';
+import { readPalette, type Palette } from './matrix-palette.ts';
 
 /**
  * Returns the theme's colours, read again after a theme change and after fonts load. `null` if the browser cannot draw.

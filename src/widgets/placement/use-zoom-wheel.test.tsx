@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useZoomWheel } from './use-zoom-wheel';
+import { useZoomWheel } from './use-zoom-wheel.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {

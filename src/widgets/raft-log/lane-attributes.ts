@@ -1,7 +1,7 @@
-import type { Count } from '../../domain/base/count';
-import type { EntriesBehind, MessagesBehind, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
-import type { DataAttributes } from '../data-attributes';
-import { gapMark } from './lane-text';
+import type { Count } from '#domain/base/count.ts';
+import type { EntriesBehind, MessagesBehind, RaftLogLane } from '#domain/cluster/raft-log/raft-log.ts';
+import type { DataAttributes } from '#widgets/data-attributes.ts';
+import { gapMark } from './lane-text.ts';
 
 /**
  * The attributes of a `data-testid="raft-lane"` lane, for tests and tools; see {@link DataAttributes}. `data-entries`

@@ -1,5 +1,5 @@
-import { formatCount } from '../../text/format';
-import { leaderPlace, type LaneScale } from './lane-scale';
+import { formatCount } from '#text/format.ts';
+import { leaderPlace, type LaneScale } from './lane-scale.ts';
 
 const percent = (share: number) => `${String(share * 100)}%`;
 

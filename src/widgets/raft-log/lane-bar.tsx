@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { leaderPlace, type BarShape } from './lane-scale';
+import { leaderPlace, type BarShape } from './lane-scale.ts';
 
 export interface LaneBarProps {
   /** `null` if the replica's position is unknown. */

@@ -1,8 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { localMs } from '../../domain/base/time';
-import { aLane, aPosition, aRaftLog } from '../../testing/lanes';
-import { fc, test } from '../../testing/property';
-import { entriesGap, leaderPlace, logShape, messagesGap, placeOf, scaleOf, storeShape, widestGap } from './lane-scale';
+import { localMs } from '#domain/base/time.ts';
+import { aLane, aPosition, aRaftLog } from '#testing/lanes.ts';
+import { fc, test } from '#testing/property.ts';
+import {
+  entriesGap,
+  leaderPlace,
+  logShape,
+  messagesGap,
+  placeOf,
+  scaleOf,
+  storeShape,
+  widestGap,
+} from './lane-scale.ts';
 
 const asOf = localMs(1_000);
 

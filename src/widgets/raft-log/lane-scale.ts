@@ -1,5 +1,5 @@
-import { approximate, subtract, type Count } from '../../domain/base/count';
-import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
+import { approximate, subtract, type Count } from '#domain/base/count.ts';
+import type { RaftLog, RaftLogLane } from '#domain/cluster/raft-log/raft-log.ts';
 
 /**
  * Positions are relative to the leader: 0 is the leader and −span the left edge. A scale is in entries or messages,

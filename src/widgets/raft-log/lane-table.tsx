@@ -1,13 +1,13 @@
-import type { Count } from '../../domain/base/count';
-import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
-import { formatCount, unknownText } from '../../text/format';
-import { formatClock, formatList } from '../../text/locale';
-import type { Column } from '../../ui/data-table/column';
-import { TableTools } from '../../ui/data-table/table-tools';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { exportedTime, peerFields } from '../exported';
-import { Name } from '../name';
-import { PresenceLabel } from '../presence';
+import type { Count } from '#domain/base/count.ts';
+import type { RaftLog, RaftLogLane } from '#domain/cluster/raft-log/raft-log.ts';
+import { formatCount, unknownText } from '#text/format.ts';
+import { formatClock, formatList } from '#text/locale.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { TableTools } from '#ui/data-table/table-tools.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { exportedTime, peerFields } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { PresenceLabel } from '#widgets/presence.tsx';
 import {
   describeCatchUpProgress,
   describeEntriesLag,
@@ -15,7 +15,7 @@ import {
   describeRaftFlags,
   describeRaftQueues,
   raftStateLabel,
-} from './lane-text';
+} from './lane-text.ts';
 
 /** All numbers of the lanes, for screen readers and for the export. */
 export function LaneTable({ log }: { readonly log: RaftLog }) {

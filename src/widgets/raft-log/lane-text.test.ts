@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { at, peerOf } from '../../testing/builders';
-import { aLane, aPosition, aRaftLog, type LaneSpec } from '../../testing/lanes';
-import { englishTranslator } from '../../testing/messages';
-import { formatClock } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { laneAttributes } from './lane-attributes';
+import { at, peerOf } from '#testing/builders.ts';
+import { aLane, aPosition, aRaftLog, type LaneSpec } from '#testing/lanes.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { formatClock } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { laneAttributes } from './lane-attributes.ts';
 import {
   describeCatchUpProgress,
   describeEntriesLag,
@@ -15,7 +15,7 @@ import {
   laneName,
   raftStateLabel,
   summariseRaftLog,
-} from './lane-text';
+} from './lane-text.ts';
 
 let t: Translate;
 beforeAll(async () => {

@@ -1,15 +1,15 @@
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
 import type {
   EntriesBehind,
   MessagesBehind,
   RaftLog,
   RaftLogLane,
   RaftPosition,
-} from '../../domain/cluster/raft-log/raft-log';
-import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '../../text/format';
-import { formatClock, joinSentences } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import type { Translate } from '../../ui/translate';
+} from '#domain/cluster/raft-log/raft-log.ts';
+import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '#text/format.ts';
+import { formatClock, joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** Describes lag in Raft log entries, never messages. Zero is shown as "in sync", and only for a responding replica. */
 export function describeEntriesLag(t: Translate, entries: EntriesBehind): string {

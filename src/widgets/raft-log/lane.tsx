@@ -1,20 +1,20 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { Count } from '../../domain/base/count';
-import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
-import { formatCount } from '../../text/format';
-import { formatClock, formatList, joinFacts } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { Message } from '../../ui/message';
-import { toneText } from '../../ui/tone';
-import { useTranslation } from '../../ui/translate';
-import { Age } from '../age';
-import { Crown } from '../crown';
-import { Name } from '../name';
-import { PresenceLabel, presenceTextClass } from '../presence';
-import { laneAttributes } from './lane-attributes';
-import { LaneBar } from './lane-bar';
-import { logShape, storeShape, type LaneScale } from './lane-scale';
+import type { Count } from '#domain/base/count.ts';
+import type { RaftLog, RaftLogLane } from '#domain/cluster/raft-log/raft-log.ts';
+import { formatCount } from '#text/format.ts';
+import { formatClock, formatList, joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Message } from '#ui/message.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { Crown } from '#widgets/crown.tsx';
+import { Name } from '#widgets/name.tsx';
+import { PresenceLabel, presenceTextClass } from '#widgets/presence.tsx';
+import { laneAttributes } from './lane-attributes.ts';
+import { LaneBar } from './lane-bar.tsx';
+import { logShape, storeShape, type LaneScale } from './lane-scale.ts';
 import {
   describeCatchUpProgress,
   describeEntriesLag,
@@ -23,7 +23,7 @@ import {
   describeRaftQueues,
   gapMark,
   raftStateLabel,
-} from './lane-text';
+} from './lane-text.ts';
 
 /** Name, Raft log and stream data side by side; stacked on a phone. */
 export const laneGrid = 'grid gap-x-6 gap-y-2 @3xl:grid-cols-[11rem_minmax(0,3fr)_minmax(0,2fr)]';

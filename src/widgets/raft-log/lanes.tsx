@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import { formatCount } from '../../text/format';
-import { useTranslation } from '../../ui/translate';
-import { Lane, laneGrid } from './lane';
-import { LaneAxis } from './lane-axis';
-import { entriesGap, messagesGap, scaleOf, widestGap } from './lane-scale';
-import { LaneTable } from './lane-table';
+import type { RaftLog } from '#domain/cluster/raft-log/raft-log.ts';
+import { formatCount } from '#text/format.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Lane, laneGrid } from './lane.tsx';
+import { LaneAxis } from './lane-axis.tsx';
+import { entriesGap, messagesGap, scaleOf, widestGap } from './lane-scale.ts';
+import { LaneTable } from './lane-table.tsx';
 
 /**
  * Draws a group's Raft log with one lane per replica, the leader on top. Positions are relative to the leader, so the

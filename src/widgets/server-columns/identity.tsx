@@ -1,16 +1,16 @@
 import { clsx } from 'clsx';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
-import { compareNames } from '../../lib/compare-names';
-import { formatDuration, unknownText } from '../../text/format';
-import { Mark } from '../../ui/mark';
-import type { Translate } from '../../ui/translate';
-import { Crown } from '../crown';
-import { exportedPresence, exportedTime } from '../exported';
-import { Name } from '../name';
-import { nameCell } from '../name-cell';
-import { isUnremarkable, PresenceLabel, presenceTextClass } from '../presence';
-import type { ServerColumn } from './number-column';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { formatDuration, unknownText } from '#text/format.ts';
+import { Mark } from '#ui/mark.tsx';
+import type { Translate } from '#ui/translate.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { exportedPresence, exportedTime } from '#widgets/exported.ts';
+import { Name } from '#widgets/name.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { isUnremarkable, PresenceLabel, presenceTextClass } from '#widgets/presence.tsx';
+import type { ServerColumn } from './number-column.tsx';
 
 /** From this round-trip time on, it is shown beside the name (ms). */
 const farAway = 250;

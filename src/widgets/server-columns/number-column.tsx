@@ -1,14 +1,14 @@
-import { compare, type Count } from '../../domain/base/count';
-import type { LocalMs } from '../../domain/base/time';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
-import { sumOverServers } from '../../domain/cluster/model/server-sum';
-import { formatTallyParts, type FormattedValue } from '../../text/format';
-import { joinFacts } from '../../text/locale';
-import type { Column } from '../../ui/data-table/column';
-import type { Translate } from '../../ui/translate';
-import { provenanceLabel } from '../provenance';
-import { Quantity } from '../quantity';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { sumOverServers } from '#domain/cluster/model/server-sum.ts';
+import { formatTallyParts, type FormattedValue } from '#text/format.ts';
+import { joinFacts } from '#text/locale.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Translate } from '#ui/translate.ts';
+import { provenanceLabel } from '#widgets/provenance.ts';
+import { Quantity } from '#widgets/quantity.tsx';
 
 export type ServerColumn = Column<ServerModel>;
 

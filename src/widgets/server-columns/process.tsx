@@ -1,7 +1,7 @@
-import { approximate, type Count } from '../../domain/base/count';
-import type { MessageRate, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
-import type { ServerLoad } from '../../domain/replies/statsz';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { MessageRate, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { ServerLoad } from '#domain/replies/statsz.ts';
 import {
   formatBytesParts,
   formatCount,
@@ -9,15 +9,15 @@ import {
   formatRateParts,
   unknownText,
   type FormattedValue,
-} from '../../text/format';
-import { literal, shorten } from '../../text/literal';
-import { withUnit } from '../../text/locale';
-import type { Translate } from '../../ui/translate';
-import { Age } from '../age';
-import { exportedTime } from '../exported';
-import { provenanceLabel } from '../provenance';
-import { Status } from '../status';
-import { numberColumn, type NumberColumn, type ServerColumn } from './number-column';
+} from '#text/format.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { withUnit } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { provenanceLabel } from '#widgets/provenance.ts';
+import { Status } from '#widgets/status.tsx';
+import { numberColumn, type NumberColumn, type ServerColumn } from './number-column.tsx';
 
 /** Load is a momentary value, so it is unknown for a server that is not responding. */
 function current<Value>(read: (server: ServerModel) => Value | null | undefined) {

@@ -1,10 +1,10 @@
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
-import type { RowTrend, TimeRange } from '../../domain/cluster/trends/trend';
-import { formatRateParts, joinValueAndUnit } from '../../text/format';
-import type { Translate } from '../../ui/translate';
-import { rateColumn, sparkColumn } from '../trends/trend-columns';
-import type { ServerColumn } from './number-column';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { RowTrend, TimeRange } from '#domain/cluster/trends/trend.ts';
+import { formatRateParts, joinValueAndUnit } from '#text/format.ts';
+import type { Translate } from '#ui/translate.ts';
+import { rateColumn, sparkColumn } from '#widgets/trends/trend-columns.tsx';
+import type { ServerColumn } from './number-column.tsx';
 
 /** Messages stored per second in the streams that each server leads, so that they add up to the cluster's rate. */
 export function serverTrendColumns(

@@ -1,14 +1,14 @@
 import { clsx } from 'clsx';
-import { worstMark } from '../../domain/cluster/model/marks';
-import { hasIssue, linkTallyOf } from '../../domain/cluster/topology/tally';
-import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { formatCount } from '../../text/format';
-import { withLabel } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { Glyph } from './graph-links';
-import { gatewayPairs, lineBetween, type TopologyLayout } from './layout';
-import { formatRtt, useLinkTexts } from './link-text';
-import type { Ring } from './node-position';
+import { worstMark } from '#domain/cluster/model/marks.ts';
+import { hasIssue, linkTallyOf } from '#domain/cluster/topology/tally.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { formatCount } from '#text/format.ts';
+import { withLabel } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Glyph } from './graph-links.tsx';
+import { gatewayPairs, lineBetween, type TopologyLayout } from './layout.ts';
+import { formatRtt, useLinkTexts } from './link-text.ts';
+import type { Ring } from './node-position.ts';
 
 interface GatewayLinesProps {
   readonly layout: TopologyLayout;

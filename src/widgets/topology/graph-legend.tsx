@@ -1,6 +1,6 @@
-import { issueKindOf, type LinkIssueKind } from '../../domain/cluster/topology/topology-issues';
-import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { useTranslation } from '../../ui/translate';
+import { issueKindOf, type LinkIssueKind } from '#domain/cluster/topology/topology-issues.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 interface Stroke {
   readonly seen: string;

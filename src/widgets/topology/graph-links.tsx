@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
-import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
-import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { withLabel } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { widthInCharacters } from '../text-width';
-import type { lineBetween } from './layout';
-import { formatShortRtt, linkAttributes, useLinkTexts } from './link-text';
+import type { HealthMark as MarkValue } from '#domain/cluster/model/cluster-model.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { withLabel } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { widthInCharacters } from '#widgets/text-width.ts';
+import type { lineBetween } from './layout.ts';
+import { formatShortRtt, linkAttributes, useLinkTexts } from './link-text.ts';
 
 interface Point {
   readonly x: number;

@@ -1,18 +1,18 @@
 import { clsx } from 'clsx';
 import type { KeyboardEvent } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
-import type { LinkTally } from '../../domain/cluster/topology/tally';
-import type { TopologyServer } from '../../domain/cluster/topology/topology-model';
-import { formatCount } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, withLabel } from '../../text/locale';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
-import { presenceKey } from '../presence';
-import { SvgName } from '../svg-name';
-import type { GraphNodePosition } from './node-position';
-import { dotRadius, maxNameLengths } from './ring-shape';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { HealthMark as MarkValue } from '#domain/cluster/model/cluster-model.ts';
+import type { LinkTally } from '#domain/cluster/topology/tally.ts';
+import type { TopologyServer } from '#domain/cluster/topology/topology-model.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, withLabel } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { presenceKey } from '#widgets/presence.tsx';
+import { SvgName } from '#widgets/svg-name.tsx';
+import type { GraphNodePosition } from './node-position.ts';
+import { dotRadius, maxNameLengths } from './ring-shape.ts';
 
 const stroke: Readonly<Record<MarkValue, string>> = {
   ok: 'stroke-ok',

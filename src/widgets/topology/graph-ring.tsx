@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
-import type { ServerName } from '../../domain/base/ids';
-import { linkTallyOf } from '../../domain/cluster/topology/tally';
-import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { formatCount } from '../../text/format';
-import { useTranslation } from '../../ui/translate';
-import { SvgName } from '../svg-name';
-import type { Ring } from './node-position';
-import { headHeight } from './ring-shape';
+import type { ServerName } from '#domain/base/ids.ts';
+import { linkTallyOf } from '#domain/cluster/topology/tally.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { formatCount } from '#text/format.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { SvgName } from '#widgets/svg-name.tsx';
+import type { Ring } from './node-position.ts';
+import { headHeight } from './ring-shape.ts';
 
 interface RingBoxProps {
   readonly ring: Ring;

@@ -1,16 +1,16 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import { hasIssue, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
-import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/cluster/topology/topology-model';
-import { useTranslation } from '../../ui/translate';
-import { useWidth } from '../../ui/use-width';
-import { GatewayLines } from './graph-gateways';
-import { GraphLegend } from './graph-legend';
-import { LinkLine, type LinkStyle } from './graph-links';
-import { ServerNode } from './graph-node';
-import { RingBox } from './graph-ring';
-import { layOut, lineBetween, type TopologyLayout } from './layout';
-import { plateHalf } from './ring-shape';
+import type { ServerName } from '#domain/base/ids.ts';
+import { hasIssue, linkTallyOf, type LinkTally } from '#domain/cluster/topology/tally.ts';
+import type { TopologyLink, TopologyModel, TopologyServer } from '#domain/cluster/topology/topology-model.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { GatewayLines } from './graph-gateways.tsx';
+import { GraphLegend } from './graph-legend.tsx';
+import { LinkLine, type LinkStyle } from './graph-links.tsx';
+import { ServerNode } from './graph-node.tsx';
+import { RingBox } from './graph-ring.tsx';
+import { layOut, lineBetween, type TopologyLayout } from './layout.ts';
+import { plateHalf } from './ring-shape.ts';
 
 export interface TopologyGraphProps {
   readonly topology: TopologyModel;

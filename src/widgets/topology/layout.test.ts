@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { clusterName, serverName } from '../../domain/base/ids';
-import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { TestTopology } from '../../testing/topology';
-import { gatewayPairs, layOut, lineBetween, type TopologyLayout } from './layout';
-import type { GraphNodePosition } from './node-position';
+import { clusterName, serverName } from '#domain/base/ids.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { gatewayPairs, layOut, lineBetween, type TopologyLayout } from './layout.ts';
+import type { GraphNodePosition } from './node-position.ts';
 
 const named = (count: number, prefix = 'n') =>
   Array.from({ length: count }, (_, index) => `${prefix}${String(index + 1)}`);

@@ -1,9 +1,9 @@
-import type { ClusterName, ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { halfOf, spread, withOneBelow } from './box-layout';
-import { hubOf, partsOf, placeLeafs, rowsOf, type LeafPart } from './leaf-rows';
-import type { GraphNodePosition, Ring } from './node-position';
-import { angleAt, dotRadius, plateHalf, plateWidth, shapeOf } from './ring-shape';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { TopologyLink, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { halfOf, spread, withOneBelow } from './box-layout.ts';
+import { hubOf, partsOf, placeLeafs, rowsOf, type LeafPart } from './leaf-rows.ts';
+import type { GraphNodePosition, Ring } from './node-position.ts';
+import { angleAt, dotRadius, plateHalf, plateWidth, shapeOf } from './ring-shape.ts';
 
 /** A leaf node, drawn next to its hub's box. `name` is `null` if no server reports it. */
 interface LeafPlace extends GraphNodePosition, LeafPart {}

@@ -1,8 +1,8 @@
-import type { ServerName } from '../../domain/base/ids';
-import { hasIssue } from '../../domain/cluster/topology/tally';
-import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import type { GraphNodePosition } from './node-position';
-import { plateHalf, plateWidth } from './ring-shape';
+import type { ServerName } from '#domain/base/ids.ts';
+import { hasIssue } from '#domain/cluster/topology/tally.ts';
+import type { TopologyCluster, TopologyLink, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import type { GraphNodePosition } from './node-position.ts';
+import { plateHalf, plateWidth } from './ring-shape.ts';
 
 /** A standalone leaf node, or the unnamed far end of a leaf node connection. */
 export interface LeafPart {

@@ -1,12 +1,12 @@
-import { connectionsOf } from '../../domain/cluster/topology/tally';
-import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, joinFacts } from '../../text/locale';
-import { KeyValues } from '../../ui/key-values';
-import { Mark } from '../../ui/mark';
-import { useTranslation, type Translate } from '../../ui/translate';
-import { formatRtt, useLinkTexts } from './link-text';
+import { connectionsOf } from '#domain/cluster/topology/tally.ts';
+import type { LinkKind, TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts } from '#text/locale.ts';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { formatRtt, useLinkTexts } from './link-text.ts';
 
 /** Shows a link's details: what each end reports, the round-trip time and the number of connections. */
 export function LinkDetails({ link }: { readonly link: TopologyLink }) {

@@ -1,17 +1,17 @@
 import { useMemo, type ReactNode } from 'react';
-import { compare, type Count } from '../../domain/base/count';
-import { compareNaturally } from '../../domain/cluster/topology/cluster-by-server';
-import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { formatBytes, formatCount, unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatList, joinFacts } from '../../text/locale';
-import type { Column, Sort } from '../../ui/data-table/column';
-import { DataTable } from '../../ui/data-table/data-table';
-import { useTranslation } from '../../ui/translate';
-import { Name } from '../name';
-import { nameCell } from '../name-cell';
-import { Status } from '../status';
-import { formatRtt, linkAttributes, useLinkTexts } from './link-text';
+import { compare, type Count } from '#domain/base/count.ts';
+import { compareNaturally } from '#domain/cluster/topology/cluster-by-server.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { formatBytes, formatCount, unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts } from '#text/locale.ts';
+import type { Column, Sort } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { nameCell } from '#widgets/name-cell.tsx';
+import { Status } from '#widgets/status.tsx';
+import { formatRtt, linkAttributes, useLinkTexts } from './link-text.ts';
 
 export interface LinkTableProps {
   readonly links: readonly TopologyLink[];

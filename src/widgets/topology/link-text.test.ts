@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { englishTranslator } from '../../testing/messages';
-import { TestTopology } from '../../testing/topology';
-import { createLinkTexts, encodeLinkParam, formatRtt, linkAttributes, type TopologyLinkTexts } from './link-text';
+import type { LinkKind, TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { createLinkTexts, encodeLinkParam, formatRtt, linkAttributes, type TopologyLinkTexts } from './link-text.ts';
 
 let texts: TopologyLinkTexts;
 beforeAll(async () => {

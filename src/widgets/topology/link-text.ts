@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { connectionsOf } from '../../domain/cluster/topology/tally';
-import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { unknownText } from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatDecimal, withUnit } from '../../text/locale';
-import { useTranslation, type Translate } from '../../ui/translate';
-import type { DataAttributes } from '../data-attributes';
+import { connectionsOf } from '#domain/cluster/topology/tally.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { unknownText } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatDecimal, withUnit } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import type { DataAttributes } from '#widgets/data-attributes.ts';
 
 /** {@link createLinkTexts} in the language of the page. */
 export function useLinkTexts(): TopologyLinkTexts {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { serverName } from '../../domain/base/ids';
-import { TestTopology } from '../../testing/topology';
-import { cellSize, cellsOf, nameStep, rampOf } from './matrix-layout';
+import { serverName } from '#domain/base/ids.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { cellSize, cellsOf, nameStep, rampOf } from './matrix-layout.ts';
 
 const names = ['n1', 'n2', 'n3'].map(serverName);
 const three = new TestTopology().mesh('C1', names);

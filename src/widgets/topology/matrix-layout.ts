@@ -1,5 +1,5 @@
-import type { ServerName } from '../../domain/base/ids';
-import type { LinkEndStatus, TopologyLink } from '../../domain/cluster/topology/topology-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LinkEndStatus, TopologyLink } from '#domain/cluster/topology/topology-model.ts';
 
 /** What the row's server reports about the column's server. */
 export interface RouteMatrixCell {

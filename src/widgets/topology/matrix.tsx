@@ -1,15 +1,15 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type PointerEvent } from 'react';
-import type { ServerName } from '../../domain/base/ids';
-import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { literal } from '../../text/literal';
-import { formatDecimal, joinFacts } from '../../text/locale';
-import { useTranslation } from '../../ui/translate';
-import { useWidth } from '../../ui/use-width';
-import { SvgName } from '../svg-name';
-import { widthInCharacters } from '../text-width';
-import { formatRtt, useLinkTexts } from './link-text';
-import { cellSize, cellsOf, nameStep, rampOf, steps, type RampStep, type RouteMatrixCell } from './matrix-layout';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { TopologyCluster, TopologyLink, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { literal } from '#text/literal.ts';
+import { formatDecimal, joinFacts } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useWidth } from '#ui/use-width.ts';
+import { SvgName } from '#widgets/svg-name.tsx';
+import { widthInCharacters } from '#widgets/text-width.ts';
+import { formatRtt, useLinkTexts } from './link-text.ts';
+import { cellSize, cellsOf, nameStep, rampOf, steps, type RampStep, type RouteMatrixCell } from './matrix-layout.ts';
 
 export interface TopologyMatrixProps {
   readonly topology: TopologyModel;

@@ -1,4 +1,4 @@
-import type { RingShape } from './ring-shape';
+import type { RingShape } from './ring-shape.ts';
 
 /** A server's position in the graph, in px. */
 export interface GraphNodePosition {

@@ -1,6 +1,6 @@
-import type { TopologyCluster } from '../../domain/cluster/topology/topology-model';
-import { literal } from '../../text/literal';
-import { widthInCharacters } from '../text-width';
+import type { TopologyCluster } from '#domain/cluster/topology/topology-model.ts';
+import { literal } from '#text/literal.ts';
+import { widthInCharacters } from '#widgets/text-width.ts';
 
 /** Half the height of a server's plate, in px. */
 export const plateHalf = 14;

@@ -1,7 +1,7 @@
-import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { markWithBacklog } from '../../domain/cluster/trends/consumers-behind';
-import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { markWithBacklog } from '#domain/cluster/trends/consumers-behind.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** The mark beside a consumer's name, in lists and on its page. */
 export function ConsumerMark({ row, size = 12 }: { readonly row: ConsumerRow; readonly size?: number }) {

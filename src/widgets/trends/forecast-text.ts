@@ -1,8 +1,8 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { StorageForecast } from '../../domain/cluster/trends/trend';
-import { formatDuration } from '../../text/format';
-import { literal } from '../../text/literal';
-import type { Translate } from '../../ui/translate';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StorageForecast } from '#domain/cluster/trends/trend.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#ui/translate.ts';
 
 const hour = 3_600_000;
 const day = 24 * hour;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { at } from '../../testing/builders';
-import { englishTranslator } from '../../text/english';
-import { shadeClass } from '../../ui/time-chart/chart';
-import { lanesOf } from './lanes';
+import { at } from '#testing/builders.ts';
+import { englishTranslator } from '#text/english.ts';
+import { shadeClass } from '#ui/time-chart/chart.ts';
+import { lanesOf } from './lanes.tsx';
 
 function coloursOf(names: readonly (string | null)[]) {
   const shares = names.map((name) => ({ id: name ?? '', name, values: [1], latest: 1 }));

@@ -1,4 +1,4 @@
-import type { Trend, TrendKind, TrendMetric } from '../../domain/cluster/trends/trend';
+import type { Trend, TrendKind, TrendMetric } from '#domain/cluster/trends/trend.ts';
 import {
   formatBytes,
   formatBytesParts,
@@ -8,12 +8,12 @@ import {
   joinValueAndUnit,
   unknownText,
   type FormattedValue,
-} from '../../text/format';
-import { literal } from '../../text/literal';
-import { formatNumber } from '../../text/locale';
-import { seriesShades, type Lane, type Layer, type Shade } from '../../ui/time-chart/chart';
-import type { Translate } from '../../ui/translate';
-import { Name } from '../name';
+} from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { formatNumber } from '#text/locale.ts';
+import { seriesShades, type Lane, type Layer, type Shade } from '#ui/time-chart/chart.ts';
+import type { Translate } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 type Unit = Pick<Lane, 'base' | 'format' | 'formatScale'>;
 

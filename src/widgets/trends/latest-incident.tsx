@@ -1,8 +1,8 @@
-import { newestFirst } from '../../domain/cluster/diagnosis/finding-record';
-import { useTranslation } from '../../ui/translate';
-import { IncidentHeadline } from '../incidents/incident-list';
-import { incidentHref, incidentTone, isCertain } from '../incidents/incident-text';
-import type { MarkerSources } from './markers';
+import { newestFirst } from '#domain/cluster/diagnosis/finding-record.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { IncidentHeadline } from '#widgets/incidents/incident-list.tsx';
+import { incidentHref, incidentTone, isCertain } from '#widgets/incidents/incident-text.ts';
+import type { MarkerSources } from './markers.tsx';
 
 /** The latest incident of a chart's subject, which may be older than the chart goes back. The latest outage stays too. */
 export function LatestIncident({ incidents, activityPath }: Pick<MarkerSources, 'incidents' | 'activityPath'>) {

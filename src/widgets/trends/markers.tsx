@@ -1,14 +1,14 @@
 import { Crown, Power, RotateCw, SquarePen } from 'lucide-react';
-import type { ActivityRow } from '../../domain/actions/audit/activity';
-import type { PastIncident } from '../../domain/cluster/diagnosis/finding-record';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import type { TrendKind } from '../../domain/cluster/trends/trend';
-import type { Period } from '../../lib/period';
-import { withLabel } from '../../text/locale';
-import { fullName } from '../../text/name-label';
-import type { Marker } from '../../ui/time-chart/chart';
-import type { Translate } from '../../ui/translate';
-import { incidentHref, incidentTitle, incidentTone, isCertain } from '../incidents/incident-text';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { PastIncident } from '#domain/cluster/diagnosis/finding-record.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { TrendKind } from '#domain/cluster/trends/trend.ts';
+import type { Period } from '#lib/period.ts';
+import { withLabel } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { Marker } from '#ui/time-chart/chart.ts';
+import type { Translate } from '#ui/translate.ts';
+import { incidentHref, incidentTitle, incidentTone, isCertain } from '#widgets/incidents/incident-text.ts';
 
 export interface MarkerSources {
   readonly kind: TrendKind;

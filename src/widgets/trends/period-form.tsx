@@ -1,13 +1,13 @@
 import { useState, type SubmitEvent } from 'react';
-import type { Period } from '../../lib/period';
-import { isUtcShown } from '../../text/locale';
-import { readPeriod, typedTime } from '../../text/typed-period';
-import { Button } from '../../ui/button';
-import { TextField } from '../../ui/field';
-import { Segmented } from '../../ui/segmented';
-import { chooseUtc } from '../../ui/time-zone';
-import { useTranslation } from '../../ui/translate';
-import { currentTime } from '../../ui/use-now';
+import type { Period } from '#lib/period.ts';
+import { isUtcShown } from '#text/locale.ts';
+import { readPeriod, typedTime } from '#text/typed-period.ts';
+import { Button } from '#ui/button.tsx';
+import { TextField } from '#ui/field.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { chooseUtc } from '#ui/time-zone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
 
 interface PeriodFormProps {
   readonly period: Period | null;

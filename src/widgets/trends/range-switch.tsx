@@ -1,13 +1,13 @@
-import type { TimeRange, TrendRange } from '../../domain/cluster/trends/trend';
-import type { Period } from '../../lib/period';
-import { formatClock, formatDay, formatMinute, formatZone, isUtcShown } from '../../text/locale';
-import type { Translate } from '../../text/translator';
-import { Button } from '../../ui/button';
-import { Popover } from '../../ui/popover';
-import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
-import { isSameDay } from '../days';
-import { PeriodForm } from './period-form';
+import type { TimeRange, TrendRange } from '#domain/cluster/trends/trend.ts';
+import type { Period } from '#lib/period.ts';
+import { formatClock, formatDay, formatMinute, formatZone, isUtcShown } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import { Button } from '#ui/button.tsx';
+import { Popover } from '#ui/popover.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { isSameDay } from '#widgets/days.tsx';
+import { PeriodForm } from './period-form.tsx';
 
 export interface RangeSwitchProps {
   /** `null`: all that is kept. */

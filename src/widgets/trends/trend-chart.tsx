@@ -1,19 +1,19 @@
 import { memo, useMemo } from 'react';
-import { asOfItsEnd, trendSpans, type TimeRange, type Trend } from '../../domain/cluster/trends/trend';
-import { formatDuration } from '../../text/format';
-import { joinFacts, withLabel } from '../../text/locale';
-import { NameScope, type NameReaders } from '../../ui/names/name-scope';
-import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
-import { TimeChart } from '../../ui/time-chart/time-chart';
-import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
-import { formatWhen } from '../days';
-import { forecastBasis, forecastText } from './forecast-text';
-import { lanesOf } from './lanes';
-import { LatestIncident } from './latest-incident';
-import { bandsOf, markersOf, type MarkerSources } from './markers';
-import { RangeSwitch, type RangeSwitchProps } from './range-switch';
+import { asOfItsEnd, trendSpans, type TimeRange, type Trend } from '#domain/cluster/trends/trend.ts';
+import { formatDuration } from '#text/format.ts';
+import { joinFacts, withLabel } from '#text/locale.ts';
+import { NameScope, type NameReaders } from '#ui/names/name-scope.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { TimeChart } from '#ui/time-chart/time-chart.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { forecastBasis, forecastText } from './forecast-text.ts';
+import { lanesOf } from './lanes.tsx';
+import { LatestIncident } from './latest-incident.tsx';
+import { bandsOf, markersOf, type MarkerSources } from './markers.tsx';
+import { RangeSwitch, type RangeSwitchProps } from './range-switch.tsx';
 
 export interface TrendChartProps extends MarkerSources {
   /** `null`: still loading. */

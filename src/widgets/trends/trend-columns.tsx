@@ -1,12 +1,12 @@
 import { memo } from 'react';
-import { decodeSpark, riseOf } from '../../domain/cluster/trends/spark';
-import type { RowTrend, TimeRange } from '../../domain/cluster/trends/trend';
-import { formatBytesParts, formatRateParts } from '../../text/format';
-import type { Column } from '../../ui/data-table/column';
-import type { Shade } from '../../ui/time-chart/chart';
-import { Sparkline } from '../../ui/time-chart/sparkline';
-import type { Translate } from '../../ui/translate';
-import { Quantity } from '../quantity';
+import { decodeSpark, riseOf } from '#domain/cluster/trends/spark.ts';
+import type { RowTrend, TimeRange } from '#domain/cluster/trends/trend.ts';
+import { formatBytesParts, formatRateParts } from '#text/format.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import type { Shade } from '#ui/time-chart/chart.ts';
+import { Sparkline } from '#ui/time-chart/sparkline.tsx';
+import type { Translate } from '#ui/translate.ts';
+import { Quantity } from '#widgets/quantity.tsx';
 
 type TrendOf<Row> = (row: Row) => Omit<RowTrend, 'id'> | undefined;
 

@@ -1,4 +1,4 @@
-import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 /** How far a wall's data can be trusted. `asOf`: when a server last responded. */
 export type Liveness =

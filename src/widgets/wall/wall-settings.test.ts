@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { wallDraftSchema } from '../../domain/session/access/walls';
-import { fc, test } from '../../testing/property';
-import { defaultWallSettings, readWallSettings, suggestedScale, wallPages, wallQuery } from './wall-settings';
+import { wallDraftSchema } from '#domain/session/access/walls.ts';
+import { fc, test } from '#testing/property.ts';
+import { defaultWallSettings, readWallSettings, suggestedScale, wallPages, wallQuery } from './wall-settings.ts';
 
 const anySettings = fc.record({
   pages: fc.shuffledSubarray([...wallPages], { minLength: 1 }).map(([first, ...rest]) => [first!, ...rest] as const),

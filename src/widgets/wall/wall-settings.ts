@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../domain/base/time';
-import { isTimeZone, languages, type Language } from '../../text/locale';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isTimeZone, languages, type Language } from '#text/locale.ts';
 
 export const wallPages = [
   'verdict',

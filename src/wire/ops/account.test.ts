@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { bytes } from '../fixtures/fixtures';
-import { accountLimitsReply, consumerListPage, streamListPage } from './account';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { accountLimitsReply, consumerListPage, streamListPage } from './account.ts';
 
 describe("a page of an account's streams", () => {
   const read = (text: string) => streamListPage.read(bytes(text));

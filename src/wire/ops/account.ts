@@ -1,11 +1,11 @@
-import type { StreamConsumers } from '../../domain/account/account';
-import { approximate, type Limit } from '../../domain/base/count';
-import { consumerName, streamName } from '../../domain/base/ids';
-import { isReader } from '../../domain/cluster/verification/readers';
-import { readConsumerConfig } from '../../domain/config/consumer/wire';
-import type { AccountLimits, ExistingStream, Limits } from '../../domain/config/stream/context';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import type { TargetStream } from '../../domain/streaming/move/target';
+import type { StreamConsumers } from '#domain/account/account.ts';
+import { approximate, type Limit } from '#domain/base/count.ts';
+import { consumerName, streamName } from '#domain/base/ids.ts';
+import { isReader } from '#domain/cluster/verification/readers.ts';
+import { readConsumerConfig } from '#domain/config/consumer/wire.ts';
+import type { AccountLimits, ExistingStream, Limits } from '#domain/config/stream/context.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import type { TargetStream } from '#domain/streaming/move/target.ts';
 import {
   counter,
   entries,
@@ -19,10 +19,10 @@ import {
   size,
   text,
   type ReplyFields,
-} from '../decode';
-import { exact } from '../exact';
-import { apiFamily } from '../family';
-import { consumerInfoOf } from './consumer-info';
+} from '#wire/decode.ts';
+import { exact } from '#wire/exact.ts';
+import { apiFamily } from '#wire/family.ts';
+import { consumerInfoOf } from './consumer-info.ts';
 
 /** One page of a list. */
 export interface Page<Item> {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { bytes } from '../fixtures/fixtures';
-import { consumerInfoReply } from './consumer-info';
-import { messageHeadReply } from './message-head';
-import { streamDetailReply } from './stream-detail';
-import { matchingReply, streamInfoReply } from './stream-info';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { consumerInfoReply } from './consumer-info.ts';
+import { messageHeadReply } from './message-head.ts';
+import { streamDetailReply } from './stream-detail.ts';
+import { matchingReply, streamInfoReply } from './stream-info.ts';
 
 const state = '"messages":3,"bytes":90,"first_seq":5,"last_seq":9007199254740993,"num_deleted":2,"consumer_count":1';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { recordedBackup, recordedVersions } from '../../testing/backups';
-import { descriptionFamily, restoreReply, snapshotReply } from './backup';
+import { recordedBackup, recordedVersions } from '#testing/backups.ts';
+import { descriptionFamily, restoreReply, snapshotReply } from './backup.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 

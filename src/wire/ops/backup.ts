@@ -1,12 +1,12 @@
-import type { BackupFacts } from '../../domain/backups/backup';
-import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
-import { plain, type JsonObject } from '../../domain/config/schema/write';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import { objectIn } from '../../domain/handovers/settings';
-import { counter, field, fields, optional, size, text, timeOrNull, type ReplyFields } from '../decode';
-import { exact } from '../exact';
-import { apiFamily, family } from '../family';
-import { writeJson } from '../write-json';
+import type { BackupFacts } from '#domain/backups/backup.ts';
+import type { StreamTotals } from '#domain/actions/commands/stream-totals.ts';
+import { plain, type JsonObject } from '#domain/config/schema/write.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { objectIn } from '#domain/handovers/settings.ts';
+import { counter, field, fields, optional, size, text, timeOrNull, type ReplyFields } from '#wire/decode.ts';
+import { exact } from '#wire/exact.ts';
+import { apiFamily, family } from '#wire/family.ts';
+import { writeJson } from '#wire/write-json.ts';
 
 /** A server's initial response to a snapshot request. */
 export interface SnapshotResponse {

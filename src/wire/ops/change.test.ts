@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandKind } from '../../domain/actions/commands/command';
-import { replyKindOf } from '../../domain/actions/rules/actions';
-import { bytes } from '../fixtures/fixtures';
-import { changeReplies, serverReply, streamReply, successReply } from './change';
+import type { CommandKind } from '#domain/actions/commands/command.ts';
+import { replyKindOf } from '#domain/actions/rules/actions.ts';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { changeReplies, serverReply, streamReply, successReply } from './change.ts';
 
 const refusal = '{"error":{"code":404,"err_code":10059,"description":"stream not found"}}';
 

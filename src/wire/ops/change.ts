@@ -1,8 +1,8 @@
-import type { ReplyKind } from '../../domain/actions/commands/action';
-import { serverName, type ServerName } from '../../domain/base/ids';
-import { field, fields, flag, Mismatch, named } from '../decode';
-import type { Family } from '../decoded';
-import { apiFamily, refusable } from '../family';
+import type { ReplyKind } from '#domain/actions/commands/action.ts';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import { field, fields, flag, Mismatch, named } from '#wire/decode.ts';
+import type { Family } from '#wire/decoded.ts';
+import { apiFamily, refusable } from '#wire/family.ts';
 
 /** The server accepted the request. Only a re-read shows whether it took effect. */
 export interface Accepted {

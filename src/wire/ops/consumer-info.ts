@@ -1,7 +1,7 @@
-import type { ConsumerInfoResult } from '../../domain/account/consumer';
-import { serverName } from '../../domain/base/ids';
-import type { ConsumerFacts, PriorityGroup } from '../../domain/config/consumer/info';
-import { readConsumerConfig } from '../../domain/config/consumer/wire';
+import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ConsumerFacts, PriorityGroup } from '#domain/config/consumer/info.ts';
+import { readConsumerConfig } from '#domain/config/consumer/wire.ts';
 import {
   counter,
   field,
@@ -16,9 +16,9 @@ import {
   textOrNull,
   timeOrNull,
   type ReplyFields,
-} from '../decode';
-import { exact } from '../exact';
-import { apiFamily } from '../family';
+} from '#wire/decode.ts';
+import { exact } from '#wire/exact.ts';
+import { apiFamily } from '#wire/family.ts';
 
 /** `CONSUMER.INFO`: the consumer's state and configuration. */
 export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', consumerInfoOf);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { bytes } from '../fixtures/fixtures';
-import { readDirectReply } from './direct-reply';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { readDirectReply } from './direct-reply.ts';
 
 const single = (seq: string) =>
   `Nats-Stream: S\r\nNats-Subject: a.b\r\nNats-Sequence: ${seq}\r\nNats-Time-Stamp: 2026-11-21T15:12:01.5Z\r\n`;

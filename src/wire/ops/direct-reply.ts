@@ -1,8 +1,8 @@
-import { count, type Count } from '../../domain/base/count';
-import { serverMs, type ServerMs } from '../../domain/base/time';
-import { lenientText } from '../../domain/messages/bodies/utf8';
-import type { MessageHeaders } from '../../domain/messages/reading/messages';
-import { readHeaderBlock, type StoredMessage } from './stored-message';
+import { count, type Count } from '#domain/base/count.ts';
+import { serverMs, type ServerMs } from '#domain/base/time.ts';
+import { lenientText } from '#domain/messages/bodies/utf8.ts';
+import type { MessageHeaders } from '#domain/messages/reading/messages.ts';
+import { readHeaderBlock, type StoredMessage } from './stored-message.ts';
 
 /** One reply to a `DIRECT.GET` for a batch: a message, or why there is none. */
 export type DirectReply =

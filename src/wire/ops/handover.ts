@@ -1,11 +1,11 @@
-import { isReader } from '../../domain/cluster/verification/readers';
-import { isObject, plain, type JsonObject } from '../../domain/config/schema/write';
-import type { SeenConsumer } from '../../domain/handovers/consumers';
-import type { SeenStream } from '../../domain/handovers/plan';
-import { field, fields, Mismatch, optional, rows, size, text, timeOrNull, type ReplyFields } from '../decode';
-import { exact } from '../exact';
-import { apiFamily } from '../family';
-import { groupFacts } from '../raft';
+import { isReader } from '#domain/cluster/verification/readers.ts';
+import { isObject, plain, type JsonObject } from '#domain/config/schema/write.ts';
+import type { SeenConsumer } from '#domain/handovers/consumers.ts';
+import type { SeenStream } from '#domain/handovers/plan.ts';
+import { field, fields, Mismatch, optional, rows, size, text, timeOrNull, type ReplyFields } from '#wire/decode.ts';
+import { exact } from '#wire/exact.ts';
+import { apiFamily } from '#wire/family.ts';
+import { groupFacts } from '#wire/raft.ts';
 
 /** `STREAM.INFO`, with the configuration exactly as received. `null`: a follower has responded for want of a leader. */
 export const seenStreamReply = apiFamily<SeenStream | null>('STREAM.INFO', (reply) => {

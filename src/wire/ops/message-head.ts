@@ -1,8 +1,8 @@
-import type { MessageSummary } from '../../domain/actions/commands/asset-commands';
-import type { Count } from '../../domain/base/count';
-import { counter, field, fields, Mismatch, name, optional, text, type Decoder } from '../decode';
-import { apiFamily } from '../family';
-import type { StoredMessage } from './stored-message';
+import type { MessageSummary } from '#domain/actions/commands/asset-commands.ts';
+import type { Count } from '#domain/base/count.ts';
+import { counter, field, fields, Mismatch, name, optional, text, type Decoder } from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
+import type { StoredMessage } from './stored-message.ts';
 
 /** A message from `STREAM.MSG.GET`, with its sequence but without its body. */
 export interface SequencedMessageHead extends MessageSummary {

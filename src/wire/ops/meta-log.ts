@@ -1,6 +1,6 @@
-import type { DurationMs } from '../../domain/base/time';
-import { entries, field, fields, optional, timeOrNull } from '../decode';
-import { systemFamily } from '../family';
+import type { DurationMs } from '#domain/base/time.ts';
+import { entries, field, fields, optional, timeOrNull } from '#wire/decode.ts';
+import { systemFamily } from '#wire/family.ts';
 
 const group = '_meta_';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { maxObjectDetails } from '../../domain/buckets/buckets';
-import { objectInfo } from './object-info';
+import { maxObjectDetails } from '#domain/buckets/buckets.ts';
+import { objectInfo } from './object-info.ts';
 
 const decode = (value: unknown) => {
   const read = objectInfo.decode(value);

@@ -1,7 +1,7 @@
-import { maxObjectDetails, type ObjectRow } from '../../domain/buckets/buckets';
-import { isPlainToken } from '../../domain/buckets/object-entry';
-import { field, fields, flag, Mismatch, optional, size, text, type Decoder } from '../decode';
-import { family } from '../family';
+import { maxObjectDetails, type ObjectRow } from '#domain/buckets/buckets.ts';
+import { isPlainToken } from '#domain/buckets/object-entry.ts';
+import { field, fields, flag, Mismatch, optional, size, text, type Decoder } from '#wire/decode.ts';
+import { family } from '#wire/family.ts';
 
 /** A store's info about an object. */
 export interface ObjectInfo {

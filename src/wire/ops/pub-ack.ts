@@ -1,6 +1,6 @@
-import type { Count } from '../../domain/base/count';
-import { counter, field, flag, optional, text } from '../decode';
-import { apiFamily } from '../family';
+import type { Count } from '#domain/base/count.ts';
+import { counter, field, flag, optional, text } from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
 
 /** Confirms that a stream stored the message: the stream's name and the sequence. */
 export interface PubAck {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../testing/property';
-import { bytes } from '../fixtures/fixtures';
-import { readHeaderBlock, storedMessageReply } from './stored-message';
+import { fc } from '#testing/property.ts';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { readHeaderBlock, storedMessageReply } from './stored-message.ts';
 
 const read = (json: unknown) => storedMessageReply.read(bytes(JSON.stringify(json)));
 const text = (array: Uint8Array) => new TextDecoder().decode(array);

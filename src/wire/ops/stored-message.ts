@@ -1,10 +1,10 @@
-import type { MessageHeaders } from '../../domain/messages/reading/messages';
-import { textOf } from '../../domain/messages/bodies/utf8';
-import type { Count } from '../../domain/base/count';
-import type { ServerMs } from '../../domain/base/time';
-import { counter, field, fields, Mismatch, optional, time } from '../decode';
-import { apiFamily } from '../family';
-import { isMarked } from '../json';
+import type { MessageHeaders } from '#domain/messages/reading/messages.ts';
+import { textOf } from '#domain/messages/bodies/utf8.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import { counter, field, fields, Mismatch, optional, time } from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
+import { isMarked } from '#wire/json.ts';
 
 /** A message as stored in a stream. */
 export interface StoredMessage {

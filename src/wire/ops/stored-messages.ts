@@ -1,7 +1,7 @@
-import { gapCount, type StoredMessages } from '../../domain/config/removal/stored-messages';
-import { counter, entries, field, fields, list, optional, text } from '../decode';
-import { apiFamily } from '../family';
-import { storedOf } from '../stored';
+import { gapCount, type StoredMessages } from '#domain/config/removal/stored-messages.ts';
+import { counter, entries, field, fields, list, optional, text } from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
+import { storedOf } from '#wire/stored.ts';
 
 /** `STREAM.INFO`, with the deleted sequences and the subjects if it lists all of them. */
 export const storedMessagesReply = apiFamily<StoredMessages>('STREAM.INFO', (reply) => {

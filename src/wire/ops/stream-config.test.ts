@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { bytes } from '../fixtures/fixtures';
-import { streamConfigReply } from './stream-config';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { streamConfigReply } from './stream-config.ts';
 
 const read = (text: string) => streamConfigReply.read(bytes(text));
 

@@ -1,8 +1,8 @@
-import type { PreflightResult } from '../../domain/actions/commands/preflight';
-import { isServerMetadata } from '../../domain/config/schema/server-metadata';
-import { field, fields, optional, size, type ReplyFields } from '../decode';
-import { apiFamily } from '../family';
-import { writeJson } from '../write-json';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
+import { field, fields, optional, size, type ReplyFields } from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
+import { writeJson } from '#wire/write-json.ts';
 
 /** The configuration from `STREAM.INFO`, to be sent back with one field changed. */
 export const streamConfigReply = apiFamily<Extract<PreflightResult, { kind: 'streamConfig' }>>(

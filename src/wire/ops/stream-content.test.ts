@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { bytes } from '../fixtures/fixtures';
-import { deletedDetailsReply, storeSubjectsReply, streamFactsReply, subjectsReply } from './stream-content';
+import { bytes } from '#wire/fixtures/fixtures.ts';
+import { deletedDetailsReply, storeSubjectsReply, streamFactsReply, subjectsReply } from './stream-content.ts';
 
 const info = (state: object, config: object = {}, more: object = {}) =>
   bytes(

@@ -1,6 +1,6 @@
-import type { StreamFacts } from '../../domain/messages/reading/messages';
-import type { Count } from '../../domain/base/count';
-import type { ServerMs } from '../../domain/base/time';
+import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { ServerMs } from '#domain/base/time.ts';
 import {
   counter,
   entries,
@@ -14,9 +14,9 @@ import {
   text,
   time,
   type ReplyFields,
-} from '../decode';
-import { apiFamily } from '../family';
-import { streamState } from '../stream';
+} from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
+import { streamState } from '#wire/stream.ts';
 
 /** The parts of `STREAM.INFO` that are needed to browse a stream. */
 export const streamFactsReply = apiFamily<Omit<StreamFacts, 'asOf'>>('STREAM.INFO', (reply) => {

@@ -1,9 +1,9 @@
-import type { StreamConfigResult } from '../../domain/account/queries';
-import { readStreamConfig } from '../../domain/config/stream/wire';
-import { field, fields } from '../decode';
-import { exact } from '../exact';
-import { apiFamily } from '../family';
-import { storedOf } from '../stored';
+import type { StreamConfigResult } from '#domain/account/queries.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { field, fields } from '#wire/decode.ts';
+import { exact } from '#wire/exact.ts';
+import { apiFamily } from '#wire/family.ts';
+import { storedOf } from '#wire/stored.ts';
 
 /** The configuration in the reply to `STREAM.INFO`. */
 export const streamDetailReply = apiFamily<StreamConfigResult>('STREAM.INFO', (reply) => {

@@ -1,11 +1,11 @@
-import type { StreamContent } from '../../domain/actions/commands/preflight';
-import { add, type Count } from '../../domain/base/count';
-import type { StoredData } from '../../domain/config/stream/stored-data';
-import { patternMatches } from '../../domain/session/access/rights';
-import { counter, entries, field, fields, flag, optional, size, text, type ReplyFields } from '../decode';
-import { exact } from '../exact';
-import { apiFamily } from '../family';
-import { storedOf } from '../stored';
+import type { StreamContent } from '#domain/actions/commands/preflight.ts';
+import { add, type Count } from '#domain/base/count.ts';
+import type { StoredData } from '#domain/config/stream/stored-data.ts';
+import { patternMatches } from '#domain/session/access/rights.ts';
+import { counter, entries, field, fields, flag, optional, size, text, type ReplyFields } from '#wire/decode.ts';
+import { exact } from '#wire/exact.ts';
+import { apiFamily } from '#wire/family.ts';
+import { storedOf } from '#wire/stored.ts';
 
 /** A stream as reported by `STREAM.INFO`. */
 export interface StreamInfoResponse {

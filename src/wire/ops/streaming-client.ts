@@ -1,5 +1,5 @@
-import type { ChannelMessage } from '../../domain/streaming/move/digest';
-import { readProtobuf, writeProtobuf } from '../streaming/protobuf';
+import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
+import { readProtobuf, writeProtobuf } from '#wire/streaming/protobuf.ts';
 
 /*
  * The client protocol of NATS Streaming, as far as reading takes. There is no encoder for a publish, nor for an

@@ -1,6 +1,6 @@
-import type { TraceEvent, TraceReport } from '../../domain/live-subjects/trace';
-import { field, fields, flag, integer, list, oneOf, optional, text, type ReplyFields } from '../decode';
-import { family } from '../family';
+import type { TraceEvent, TraceReport } from '#domain/live-subjects/trace.ts';
+import { field, fields, flag, integer, list, oneOf, optional, text, type ReplyFields } from '#wire/decode.ts';
+import { family } from '#wire/family.ts';
 
 /** What a server sends to a message's `Nats-Trace-Dest` (2.11+). */
 export const traceReport = family<TraceReport>('trace', (value) => {

@@ -1,9 +1,20 @@
-import { serverName, type ServerName } from '../../domain/base/ids';
-import type { DurationMs, ServerMs } from '../../domain/base/time';
-import type { GroupFacts } from '../../domain/replies/raft';
-import { counter, field, fields, Mismatch, nameOrNull, nanoseconds, optional, size, text, timeOrNull } from '../decode';
-import { apiFamily } from '../family';
-import { groupFacts } from '../raft';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import {
+  counter,
+  field,
+  fields,
+  Mismatch,
+  nameOrNull,
+  nanoseconds,
+  optional,
+  size,
+  text,
+  timeOrNull,
+} from '#wire/decode.ts';
+import { apiFamily } from '#wire/family.ts';
+import { groupFacts } from '#wire/raft.ts';
 
 /** The parts of `STREAM.INFO` that are needed to compare replicas. */
 export interface ReplicatedStream {

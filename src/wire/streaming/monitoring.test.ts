@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { limitsOfChannel } from '../../domain/streaming/system/limits';
-import { processesOf } from '../../domain/streaming/system/processes';
-import recorded from '../fixtures/streaming.json';
-import { monitorPaths, readChannelPage, readChannelz, readServerz, readStorez } from './monitoring';
-import { readHeartbeat, readListeners } from './presence';
+import { limitsOfChannel } from '#domain/streaming/system/limits.ts';
+import { processesOf } from '#domain/streaming/system/processes.ts';
+import recorded from '#wire/fixtures/streaming.json';
+import { monitorPaths, readChannelPage, readChannelz, readServerz, readStorez } from './monitoring.ts';
+import { readHeartbeat, readListeners } from './presence.ts';
 
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
 const { active, standby, channelsz, connz } = recorded;

@@ -4,11 +4,11 @@ import type {
   ChannelReport,
   ChannelSubscription,
   ConnectedClient,
-} from '../../domain/streaming/system/channel';
-import type { EmbeddedServer, StreamingServerReport } from '../../domain/streaming/system/facts';
-import { withInheritedLimits } from '../../domain/streaming/system/limits';
-import type { StreamingStore } from '../../domain/streaming/system/system';
-import { amount, jsonReader, listOf, shortText } from './read-json';
+} from '#domain/streaming/system/channel.ts';
+import type { EmbeddedServer, StreamingServerReport } from '#domain/streaming/system/facts.ts';
+import { withInheritedLimits } from '#domain/streaming/system/limits.ts';
+import type { StreamingStore } from '#domain/streaming/system/system.ts';
+import { amount, jsonReader, listOf, shortText } from './read-json.ts';
 
 // https://github.com/nats-io/nats-streaming-server/blob/v0.25.6/server/monitor.go#L44
 

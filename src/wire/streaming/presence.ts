@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { serverMs, type ServerMs } from '../../domain/base/time';
-import type { GroupHeartbeat } from '../../domain/streaming/system/facts';
-import type { ListenerReport } from '../../domain/streaming/system/processes';
-import { readProtobuf, writeProtobuf } from './protobuf';
-import { amount, jsonReader, listOf, shortText } from './read-json';
+import { serverMs, type ServerMs } from '#domain/base/time.ts';
+import type { GroupHeartbeat } from '#domain/streaming/system/facts.ts';
+import type { ListenerReport } from '#domain/streaming/system/processes.ts';
+import { readProtobuf, writeProtobuf } from './protobuf.ts';
+import { amount, jsonReader, listOf, shortText } from './read-json.ts';
 
 /** A server tells an unknown connection that it is not registered, and logs nothing. All of these bytes are ASCII. */
 export const pingBody = new TextDecoder().decode(writeProtobuf({ 1: 'conclave' }));

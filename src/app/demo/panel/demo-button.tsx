@@ -1,13 +1,13 @@
 import { Zap } from 'lucide-react';
 import { useState } from 'react';
-import { demoMessages } from '../../../text/catalogues/demo-messages';
-import { formatCount } from '../../../text/format';
-import { Button } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { addMessages } from '../../i18n/start';
-import { setTopBarExtra } from '../../../state/top-bar-extra';
-import { DemoControl, useDemo } from '../../../state/demo/demo-control';
-import { DemoPanel, type DemoTab } from './demo-panel';
+import { demoMessages } from '#text/catalogues/demo-messages.ts';
+import { formatCount } from '#text/format.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { addMessages } from '#app/i18n/start.ts';
+import { setTopBarExtra } from '#state/top-bar-extra.ts';
+import { DemoControl, useDemo } from '#state/demo/demo-control.ts';
+import { DemoPanel, type DemoTab } from './demo-panel.tsx';
 
 /** Puts the button that opens the panel into the top bar, and returns it for other places. */
 export function installDemoButton(code: string) {

@@ -1,12 +1,12 @@
 import type { MouseEvent, ReactNode } from 'react';
-import { Dialog } from '../../../ui/dialog';
-import { Notice } from '../../../ui/notice';
-import { Tabs } from '../../../ui/tabs';
-import { useTranslation } from '../../../ui/translate';
-import { useDemo, type DemoControl, type DemoState } from '../../../state/demo/demo-control';
-import { FaultList } from './fault-list';
-import { ServerList } from './server-list';
-import { Tour } from './tour';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Tabs } from '#ui/tabs.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useDemo, type DemoControl, type DemoState } from '#state/demo/demo-control.ts';
+import { FaultList } from './fault-list.tsx';
+import { ServerList } from './server-list.tsx';
+import { Tour } from './tour.tsx';
 
 export type DemoTab = 'tour' | 'faults' | 'servers';
 

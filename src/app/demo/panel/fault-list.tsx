@@ -1,12 +1,12 @@
 import { useState, type ReactNode } from 'react';
-import { accountId, consumerName, domainName, streamName } from '../../../domain/base/ids';
-import { paths } from '../../../text/paths';
-import { Chip } from '../../../ui/chip';
-import { Panel } from '../../../ui/panel';
-import { Segmented } from '../../../ui/segmented';
-import { useTranslation } from '../../../ui/translate';
-import type { DemoControl, ShopFault } from '../../../state/demo/demo-control';
-import { CommandButton, PageLink, type DemoListProps } from './parts';
+import { accountId, consumerName, domainName, streamName } from '#domain/base/ids.ts';
+import { paths } from '#text/paths.ts';
+import { Chip } from '#ui/chip.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { DemoControl, ShopFault } from '#state/demo/demo-control.ts';
+import { CommandButton, PageLink, type DemoListProps } from './parts.tsx';
 
 const stream = (account: string, name: string) => ({
   domain: domainName(''),

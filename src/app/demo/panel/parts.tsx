@@ -1,7 +1,7 @@
-import { useCluster } from '../../../state/cluster/use-rows';
-import { Button } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { useDemo, type DemoCommand, type DemoControl, type DemoState } from '../../../state/demo/demo-control';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useDemo, type DemoCommand, type DemoControl, type DemoState } from '#state/demo/demo-control.ts';
 
 export interface DemoListProps {
   readonly control: DemoControl;

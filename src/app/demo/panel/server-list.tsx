@@ -1,8 +1,8 @@
-import { serverName } from '../../../domain/base/ids';
-import { paths } from '../../../text/paths';
-import { Chip } from '../../../ui/chip';
-import { useTranslation } from '../../../ui/translate';
-import { CommandButton, PageLink, type DemoListProps } from './parts';
+import { serverName } from '#domain/base/ids.ts';
+import { paths } from '#text/paths.ts';
+import { Chip } from '#ui/chip.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { CommandButton, PageLink, type DemoListProps } from './parts.tsx';
 
 const byState = {
   running: { tone: 'ok', actions: ['kill'] },

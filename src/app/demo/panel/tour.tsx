@@ -1,7 +1,7 @@
-import { paths } from '../../../text/paths';
-import { Button } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { PageLink } from './parts';
+import { paths } from '#text/paths.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { PageLink } from './parts.tsx';
 
 const steps = [
   ['meta', paths.meta],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, aConsumer, at, clockSkew } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { serverMs } from '../../base/time';
-import type { StreamWithState } from '../../cluster/losses/compare';
-import type { ConsumerModel } from '../../cluster/model/cluster-model';
-import type { ReportedStreamConfig, StreamState } from '../../replies/jsz';
-import { judgeArrival, type IsRequested, type ArrivalReading } from './arrival';
+import { aCluster, aConsumer, at, clockSkew } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { StreamWithState } from '#domain/cluster/losses/compare.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ReportedStreamConfig, StreamState } from '#domain/replies/jsz.ts';
+import { judgeArrival, type IsRequested, type ArrivalReading } from './arrival.ts';
 
 const cluster = aCluster().withServers('n1', 'n2', 'n3', 'n4');
 const written = (sequence: number) => serverMs(at(sequence) + clockSkew);

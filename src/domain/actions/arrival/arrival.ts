@@ -9,15 +9,15 @@
  * The last two take two reads. The suspected figure comes from the earlier read, and whatever would explain it from the
  * later one, so that the time between two reports can only count in favour of the stream.
  */
-import { approximate, compare, subtract } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import type { ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import { contentDamage, isLimitRemoving, removedFrom, type StreamWithState } from '../../cluster/losses/compare';
-import type { ConsumerModel, ReplicaModel } from '../../cluster/model/cluster-model';
-import type { ConsumerPosition, StreamState } from '../../replies/jsz';
-import { peersOf } from '../preconditions/group';
-import type { Baseline } from './baseline';
+import { approximate, compare, subtract } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { contentDamage, isLimitRemoving, removedFrom, type StreamWithState } from '#domain/cluster/losses/compare.ts';
+import type { ConsumerModel, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerPosition, StreamState } from '#domain/replies/jsz.ts';
+import { peersOf } from '#domain/actions/preconditions/group.ts';
+import type { Baseline } from './baseline.ts';
 
 /** One read of a stream after the change. */
 export interface ArrivalReading {

@@ -1,9 +1,9 @@
-import type { LocalMs } from '../../base/time';
-import { isReported, type StreamWithState } from '../../cluster/losses/compare';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { noConsumers } from '../../cluster/model/stream-consumers';
-import type { Command } from '../commands/command';
-import { leaderOf, peersOf } from '../preconditions/group';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isReported, type StreamWithState } from '#domain/cluster/losses/compare.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { noConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
 
 /** A stream and its consumers as they were just before a change of peers. */
 export interface Baseline {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf, streamIn } from '../../../testing/replay';
-import { serverMs } from '../../base/time';
-import type { StreamWithState } from '../../cluster/losses/compare';
-import { mayHideLoss } from './hidden-losses';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { StreamWithState } from '#domain/cluster/losses/compare.ts';
+import { mayHideLoss } from './hidden-losses.ts';
 
 it.for([
   { storage: 'memory', on: ['n1'], restarted: ['n1'], firstTime: 900, expected: true },

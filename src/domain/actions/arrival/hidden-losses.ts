@@ -1,12 +1,12 @@
 /** Losses that a restart during a change of peers can cause, and that traffic then hides from every comparison of counts. */
-import { compare } from '../../base/count';
-import { isAtLeast } from '../../base/version';
-import type { StreamWithState } from '../../cluster/losses/compare';
-import type { ClusterModel, ServerModel } from '../../cluster/model/cluster-model';
-import { quorumOf } from '../../cluster/raft/quorum';
-import { peersOf } from '../preconditions/group';
-import { crashSafeMoveSince } from '../preconditions/min-versions';
-import type { Baseline } from './baseline';
+import { compare } from '#domain/base/count.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { StreamWithState } from '#domain/cluster/losses/compare.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import { peersOf } from '#domain/actions/preconditions/group.ts';
+import { crashSafeMoveSince } from '#domain/actions/preconditions/min-versions.ts';
+import type { Baseline } from './baseline.ts';
 
 export function mayHideLoss(model: ClusterModel, baseline: Baseline, stream: StreamWithState): boolean {
   return mayHaveStartedAgain(model, baseline, stream) || mayHaveLostWrites(model, baseline, stream);

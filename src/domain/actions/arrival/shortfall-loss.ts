@@ -1,8 +1,8 @@
-import type { LocalMs } from '../../base/time';
-import type { Loss } from '../../cluster/losses/loss';
-import { peersOf } from '../preconditions/group';
-import type { Shortfall } from './arrival';
-import type { Baseline } from './baseline';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import { peersOf } from '#domain/actions/preconditions/group.ts';
+import type { Shortfall } from './arrival.ts';
+import type { Baseline } from './baseline.ts';
 
 /** What a change of peers has lost, as the ledger of losses keeps it. */
 export function lossOfShortfall({ stream, at: lastSeen }: Baseline, shortfall: Shortfall, at: LocalMs): Loss {

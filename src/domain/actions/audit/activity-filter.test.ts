@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { ActivityRow, ClusterEventKind } from './activity';
-import { deletionOf, isAbout } from './activity-filter';
+import { at } from '#testing/builders.ts';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '#domain/base/ids.ts';
+import type { ActivityRow, ClusterEventKind } from './activity.ts';
+import { deletionOf, isAbout } from './activity-filter.ts';
 
 const streamOf = (account: string) =>
   ({ kind: 'stream', stream: streamKey(domainName(''), accountId(account), streamName('S')) }) as const;

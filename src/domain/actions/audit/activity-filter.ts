@@ -1,9 +1,9 @@
-import { oncePer } from '../../../lib/once-per';
-import { overlaps } from '../../../lib/period';
-import { consumerPlace, streamPlace, type AccountId } from '../../base/ids';
-import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
-import type { HistoryQuery } from '../../cluster/model/history-query';
-import { betweenServers, type ActivityRow } from './activity';
+import { oncePer } from '#lib/once-per.ts';
+import { overlaps } from '#lib/period.ts';
+import { consumerPlace, streamPlace, type AccountId } from '#domain/base/ids.ts';
+import { streamOfPart, type ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { betweenServers, type ActivityRow } from './activity.ts';
 
 /** What decides whether an entry is selected. */
 export type EntryOutline = Pick<ActivityRow, 'kind' | 'subject' | 'place' | 'from' | 'to' | 'since' | 'at'> & {

@@ -1,11 +1,11 @@
-import { fingerprint } from '../../../lib/fingerprint';
-import type { AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
-import type { EventChannel, EventClient } from '../../replies/client-event';
-import type { AssetEvent, ConnectionState } from '../../replies/observation';
-import type { ActionName } from '../commands/action-name';
-import type { Outcome } from '../commands/command';
+import { fingerprint } from '#lib/fingerprint.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { streamOfPart, type ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { EventChannel, EventClient } from '#domain/replies/client-event.ts';
+import type { AssetEvent, ConnectionState } from '#domain/replies/observation.ts';
+import type { ActionName } from '#domain/actions/commands/action-name.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
 
 /** One entry in the activity timeline. */
 export type ActivityRow = ActivityEvent & ActivityFacts;

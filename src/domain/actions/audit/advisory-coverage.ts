@@ -1,5 +1,5 @@
-import type { AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
 
 /** Whether an account's own advisories reach Conclave. Without them, nothing tells who did what there. */
 export type AdvisoryCoverage = { readonly account: AccountId } &

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { streamConfig } from '../../../wire/stream';
-import { configChanges } from './config-changes';
+import { streamConfig } from '#wire/stream.ts';
+import { configChanges } from './config-changes.ts';
 
 const config = (fields: object) => streamConfig({ name: 'S', subjects: ['a'], num_replicas: 1, ...fields });
 

@@ -1,10 +1,10 @@
-import { isRecord } from '../../../lib/is-record';
-import { count } from '../../base/count';
-import type { DurationMs } from '../../base/time';
-import { goDuration, millisecond } from '../../config/schema/duration';
-import type { AssetConfig } from '../../replies/client-event';
-import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../replies/jsz';
-import type { ChangedField } from './activity';
+import { isRecord } from '#lib/is-record.ts';
+import { count } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { goDuration, millisecond } from '#domain/config/schema/duration.ts';
+import type { AssetConfig } from '#domain/replies/client-event.ts';
+import type { ReportedConsumerConfig, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { ChangedField } from './activity.ts';
 
 /** The timeline keeps hundreds of changes, and a list of subjects can have any length. */
 const maxChanges = 20;

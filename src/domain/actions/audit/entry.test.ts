@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { Plan } from '../commands/command';
-import { auditEntry, auditIdsToEvict, auditLines, maxAuditEntries } from './entry';
+import { at } from '#testing/builders.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { auditEntry, auditIdsToEvict, auditLines, maxAuditEntries } from './entry.ts';
 
 const n = serverName;
 const plan: Plan = {

@@ -1,8 +1,8 @@
-import { plainJson, printable } from '../../../lib/plain-json';
-import type { AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { Command, Outcome, Plan, PlanBasis } from '../commands/command';
-import type { AuditedOperation, OperationTally } from './operation';
+import { plainJson, printable } from '#lib/plain-json.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Command, Outcome, Plan, PlanBasis } from '#domain/actions/commands/command.ts';
+import type { AuditedOperation, OperationTally } from './operation.ts';
 
 /** One requested action or other operation. Recorded before it is sent, and again when its outcome is known. */
 export interface AuditEntry {

@@ -1,5 +1,5 @@
-import type { AuditTarget } from '../../session/installation/audit-target';
-import type { Actor, AuditEntry } from './entry';
+import type { AuditTarget } from '#domain/session/installation/audit-target.ts';
+import type { Actor, AuditEntry } from './entry.ts';
 
 /** The dependencies for recording actions. */
 export interface AuditLog {

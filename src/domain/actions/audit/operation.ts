@@ -1,8 +1,8 @@
-import type { Count } from '../../base/count';
-import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { Command } from '../commands/command';
-import { subjectOf, type CommandSubject } from '../commands/subject';
+import type { Count } from '#domain/base/count.ts';
+import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { subjectOf, type CommandSubject } from '#domain/actions/commands/subject.ts';
 
 /**
  * What is audited besides actions. A `write` changes the cluster, and needs its entry first, as an action does. A `copy`

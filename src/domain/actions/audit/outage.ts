@@ -1,8 +1,8 @@
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import type { StreamHealth } from '../../cluster/model/health';
-import { patternMatches } from '../../session/access/rights';
-import type { AuditOutage } from '../commands/command';
-import type { AuditEntry } from './entry';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { StreamHealth } from '#domain/cluster/model/health.ts';
+import { patternMatches } from '#domain/session/access/rights.ts';
+import type { AuditOutage } from '#domain/actions/commands/command.ts';
+import type { AuditEntry } from './entry.ts';
 
 const stopped: readonly StreamHealth[] = ['leaderless', 'noQuorum', 'unreachable'];
 

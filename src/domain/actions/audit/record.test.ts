@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { domainName, serverName } from '../../base/ids';
-import { auditSubject } from '../../session/installation/audit-target';
-import type { AuditEntry } from './entry';
-import { auditRecord } from './record';
+import { at } from '#testing/builders.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { auditSubject } from '#domain/session/installation/audit-target.ts';
+import type { AuditEntry } from './entry.ts';
+import { auditRecord } from './record.ts';
 
 const entry: AuditEntry = {
   id: '1-a',

@@ -1,5 +1,5 @@
-import { plainJson } from '../../../lib/plain-json';
-import type { AuditEntry } from './entry';
+import { plainJson } from '#lib/plain-json.ts';
+import type { AuditEntry } from './entry.ts';
 
 /**
  * An entry as published to the audit stream, twice: the intent before anything is sent, then the outcome. One JSON

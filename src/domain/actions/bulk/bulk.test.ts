@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { serverName } from '../../base/ids';
-import type { Effect } from '../commands/command';
-import { bulkConfirmation, bulkTotals } from './bulk';
+import { serverName } from '#domain/base/ids.ts';
+import type { Effect } from '#domain/actions/commands/command.ts';
+import { bulkConfirmation, bulkTotals } from './bulk.ts';
 
 const totals = (...effects: readonly Effect[]) => bulkTotals(effects.map((effect) => ({ effect })));
 

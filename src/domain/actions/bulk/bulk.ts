@@ -1,6 +1,6 @@
-import { approximate, type Count } from '../../base/count';
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { Command, Plan } from '../commands/command';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
 
 /** One action, for many streams. */
 export type BulkAction =

@@ -1,7 +1,15 @@
 import { expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { accountOf } from './account-of';
-import type { Command } from './command';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '#domain/base/ids.ts';
+import { accountOf } from './account-of.ts';
+import type { Command } from './command.ts';
 
 const app = accountId('APP');
 const hub = domainName('');

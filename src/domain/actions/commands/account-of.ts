@@ -1,5 +1,5 @@
-import { consumerPlace, streamPlace, type AccountId, type DomainName } from '../../base/ids';
-import type { Command } from './command';
+import { consumerPlace, streamPlace, type AccountId, type DomainName } from '#domain/base/ids.ts';
+import type { Command } from './command.ts';
 
 /** The account of the stream or consumer that a command targets; `null` for commands on servers or the meta group. */
 export function accountOf(command: Command): AccountId | null {

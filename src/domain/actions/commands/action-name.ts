@@ -1,4 +1,4 @@
-import type { Command, CommandKind } from './command';
+import type { Command, CommandKind } from './command.ts';
 
 /** What an action is called. Pausing and resuming a consumer are one kind of command, but two actions. */
 export type ActionName = CommandKind | 'consumerResume';

@@ -1,13 +1,13 @@
-import type { AccountId, DomainName, StreamKey } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { allAtLeast, type Version } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConsumerInterest, StoredMessages } from '../../config/removal/stored-messages';
-import type { Limits } from '../../config/stream/context';
-import type { AccessLevel } from '../../session/access/levels';
-import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
-import type { Preflight, PreflightResult } from './preflight';
-import type { RefusalReason } from './refusal';
+import type { AccountId, DomainName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { allAtLeast, type Version } from '#domain/base/version.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerInterest, StoredMessages } from '#domain/config/removal/stored-messages.ts';
+import type { Limits } from '#domain/config/stream/context.ts';
+import type { AccessLevel } from '#domain/session/access/levels.ts';
+import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command.ts';
+import type { Preflight, PreflightResult } from './preflight.ts';
+import type { RefusalReason } from './refusal.ts';
 
 /** The session state that a permit depends on, besides the model. */
 export interface PermitContext {

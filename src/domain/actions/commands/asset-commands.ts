@@ -1,9 +1,9 @@
-import type { Count } from '../../base/count';
-import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '../../base/ids';
-import type { DurationMs, ServerMs } from '../../base/time';
-import type { ConsumerProgress } from '../../config/consumer/info';
-import type { ConfigChange, ConfigProblem, ConfigText } from '../../config/schema/compare-config';
-import type { StreamTotals } from './stream-totals';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { ConsumerProgress } from '#domain/config/consumer/info.ts';
+import type { ConfigChange, ConfigProblem, ConfigText } from '#domain/config/schema/compare-config.ts';
+import type { StreamTotals } from './stream-totals.ts';
 
 /** Commands on an account's streams, consumers and messages. */
 export type AssetCommand =

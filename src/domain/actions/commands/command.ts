@@ -1,5 +1,5 @@
-import type { Result } from '../../../lib/result';
-import type { Count } from '../../base/count';
+import type { Result } from '#lib/result.ts';
+import type { Count } from '#domain/base/count.ts';
 import type {
   AccountId,
   ClusterName,
@@ -9,14 +9,14 @@ import type {
   ServerName,
   StreamKey,
   StreamName,
-} from '../../base/ids';
-import type { Removal } from '../../base/removal';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { ServerAssessment } from '../../cluster/model/assessment';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConnectionFacts } from '../../replies/servers';
-import type { AssetCommand, AssetEffect } from './asset-commands';
-import type { CrashRisk, RefusalReason } from './refusal';
+} from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ServerAssessment } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConnectionFacts } from '#domain/replies/servers.ts';
+import type { AssetCommand, AssetEffect } from './asset-commands.ts';
+import type { CrashRisk, RefusalReason } from './refusal.ts';
 
 /**
  * An action's parameters, as data. Every kind goes through the same pipeline: permit, plan, confirm, pre-flight check,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { nameInConfig } from './config-name';
+import { fc, test } from '#testing/property.ts';
+import { nameInConfig } from './config-name.ts';
 
 describe('the name in a configuration', () => {
   it.each([

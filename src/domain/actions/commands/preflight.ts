@@ -1,13 +1,13 @@
-import type { Count } from '../../base/count';
-import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { ConsumerEdit } from '../../config/consumer/compare-consumer';
-import type { ConsumerConfig } from '../../config/consumer/fields';
-import type { ConsumerFacts } from '../../config/consumer/info';
-import type { ConfigComparison, ConfigText } from '../../config/schema/compare-config';
-import type { StreamEdit } from '../../config/stream/diff';
-import type { ConnectionFacts } from '../../replies/servers';
-import type { MessageSummary, StreamPosition } from './asset-commands';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ConsumerEdit } from '#domain/config/consumer/compare-consumer.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
+import type { ConfigComparison, ConfigText } from '#domain/config/schema/compare-config.ts';
+import type { StreamEdit } from '#domain/config/stream/diff.ts';
+import type { ConnectionFacts } from '#domain/replies/servers.ts';
+import type { MessageSummary, StreamPosition } from './asset-commands.ts';
 
 /** A request made for a single command, for data that no poll provides. */
 export type Preflight =

@@ -1,5 +1,5 @@
-import type { StreamKey } from '../../base/ids';
-import type { Command } from './command';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { Command } from './command.ts';
 
 /** A repair that ends with this many intact replicas. A page carries it out as other commands; the engine never receives it. */
 type Rebuild = Extract<Command, { kind: 'streamScale' }> & { readonly isRebuild: true };

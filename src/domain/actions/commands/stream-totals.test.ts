@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { containsAll, isPartOf } from './stream-totals';
+import { containsAll, isPartOf } from './stream-totals.ts';
 
 const expected = { messages: 10, firstSeq: 2, lastSeq: 12, consumers: 1 };
 

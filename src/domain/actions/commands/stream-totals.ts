@@ -1,4 +1,4 @@
-import { compare, type Count } from '../../base/count';
+import { compare, type Count } from '#domain/base/count.ts';
 
 /** A stream's totals, from `state` in `backup.json` or as reported by its leader. */
 export interface StreamTotals {

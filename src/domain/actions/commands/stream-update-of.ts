@@ -1,9 +1,9 @@
-import type { StreamKey } from '../../base/ids';
-import { jsonText } from '../../config/schema/json-text';
-import type { ParsedConfig } from '../../config/schema/read';
-import type { StreamConfig } from '../../config/stream/fields';
-import { streamRequest } from '../../config/stream/wire';
-import type { Command } from './command';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { ParsedConfig } from '#domain/config/schema/read.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
+import type { Command } from './command.ts';
 
 export type StreamUpdate = Extract<Command, { kind: 'streamUpdate' }>;
 

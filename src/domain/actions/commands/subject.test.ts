@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { Command } from './command';
-import { subjectOf } from './subject';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '#domain/base/ids.ts';
+import type { Command } from './command.ts';
+import { subjectOf } from './subject.ts';
 
 const [account, domain, server] = [accountId('APP'), domainName('hub'), serverName('n1')];
 const stream = streamKey(domain, account, streamName('ORDERS'));

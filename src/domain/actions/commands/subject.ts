@@ -1,6 +1,6 @@
-import { consumerPlace, streamPlace, type AccountId } from '../../base/ids';
-import type { Command } from './command';
-import { nameInConfig } from './config-name';
+import { consumerPlace, streamPlace, type AccountId } from '#domain/base/ids.ts';
+import type { Command } from './command.ts';
+import { nameInConfig } from './config-name.ts';
 
 /** What a command acts on. */
 export interface CommandSubject {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withoutPaths } from './without-paths';
+import { withoutPaths } from './without-paths.ts';
 
 describe('a server error message', () => {
   it('has directories stripped from its paths but keeps the error location', () => {

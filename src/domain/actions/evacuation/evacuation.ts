@@ -1,15 +1,15 @@
-import type { DomainName, ServerName, StreamKey } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
+import type { DomainName, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type {
   AccountModel,
   ClusterModel,
   MetaGroup,
   ServerModel,
   StreamModel,
-} from '../../cluster/model/cluster-model';
-import type { DesiredFacts } from '../../replies/raft';
-import type { Outcome } from '../commands/command';
-import type { CopyRisk } from '../preconditions/copy-risk';
+} from '#domain/cluster/model/cluster-model.ts';
+import type { DesiredFacts } from '#domain/replies/raft.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import type { CopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
 
 /** The rows that an evacuation is planned from. Available to pages as well as the engine. */
 export interface EvacuationCluster {

@@ -1,4 +1,4 @@
-import type { EvacuationRun } from './evacuation';
+import type { EvacuationRun } from './evacuation.ts';
 
 /** An evacuation whose driver has ended with its process. One that was under way waits for someone to resume it. */
 export function interrupted(run: EvacuationRun): EvacuationRun {

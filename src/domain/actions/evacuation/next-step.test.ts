@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { aRun, changed, evacuationIn, evacuationOf, type EvacuationFixture } from '../../../testing/evacuate';
-import { fc, test, tries } from '../../../testing/property';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, streamKey, streamName, type StreamKey } from '../../base/ids';
-import type { EvacuationCluster, EvacuationRun } from './evacuation';
-import { maxConcurrentMoves, nextStep } from './next-step';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { aRun, changed, evacuationIn, evacuationOf, type EvacuationFixture } from '#testing/evacuate.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName, type StreamKey } from '#domain/base/ids.ts';
+import type { EvacuationCluster, EvacuationRun } from './evacuation.ts';
+import { maxConcurrentMoves, nextStep } from './next-step.ts';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const five = ['A', 'B', 'C'].reduce<TestCluster>(

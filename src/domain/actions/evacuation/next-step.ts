@@ -1,8 +1,8 @@
-import type { DomainName, StreamKey } from '../../base/ids';
-import type { MetaGroup, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isInService, isNotResponding } from '../../cluster/model/presence';
-import { isChanging } from '../preconditions/group';
-import type { Evacuation, EvacuationAlarm, EvacuationCluster, EvacuationRun } from './evacuation';
+import type { DomainName, StreamKey } from '#domain/base/ids.ts';
+import type { MetaGroup, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isChanging } from '#domain/actions/preconditions/group.ts';
+import type { Evacuation, EvacuationAlarm, EvacuationCluster, EvacuationRun } from './evacuation.ts';
 
 /** Streams whose peers may change at the same time. */
 export const maxConcurrentMoves = 2;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, streamConfig } from '../../../testing/builders';
-import { aRun, changed, evacuationIn, evacuationOf } from '../../../testing/evacuate';
-import { atAssetLimit } from '../../../testing/placement';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { StreamModel } from '../../cluster/model/cluster-model';
-import type { EvacuationCluster } from './evacuation';
-import { evacuation } from './plan';
+import { aCluster, streamConfig } from '#testing/builders.ts';
+import { aRun, changed, evacuationIn, evacuationOf } from '#testing/evacuate.ts';
+import { atAssetLimit } from '#testing/placement.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { EvacuationCluster } from './evacuation.ts';
+import { evacuation } from './plan.ts';
 
 const n1 = serverName('n1');
 const hub = domainName('');

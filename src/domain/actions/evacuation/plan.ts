@@ -1,9 +1,9 @@
-import { approximate } from '../../base/count';
-import type { DomainName, ServerName } from '../../base/ids';
-import type { ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import type { Outcome } from '../commands/command';
-import { CopyRisks, isCopyRisk, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
-import { isChanging, isInSync, leaderOf } from '../preconditions/group';
+import { approximate } from '#domain/base/count.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import { CopyRisks, isCopyRisk, moveOfOne, type StreamAtRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { isChanging, isInSync, leaderOf } from '#domain/actions/preconditions/group.ts';
 import type {
   CatchUpProgress,
   Evacuation,
@@ -12,9 +12,9 @@ import type {
   EvacuationRow,
   EvacuationRun,
   WaitReason,
-} from './evacuation';
-import { ReplicaPlacer } from './replica-placer';
-import { remainsOn } from './remains';
+} from './evacuation.ts';
+import { ReplicaPlacer } from './replica-placer.ts';
+import { remainsOn } from './remains.ts';
 
 /**
  * The plan or progress of a server's evacuation: one row per stream that has a replica there, or had one at the start.

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { changed, evacuationOf } from '../../../testing/evacuate';
-import { domainName, serverName } from '../../base/ids';
-import type { EvacuationCluster } from './evacuation';
-import { evacuation } from './plan';
+import { aCluster } from '#testing/builders.ts';
+import { changed, evacuationOf } from '#testing/evacuate.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import type { EvacuationCluster } from './evacuation.ts';
+import { evacuation } from './plan.ts';
 
 const { cluster } = evacuationOf(
   aCluster().withServers('n2', 'n1', 'n3', 'n4').withStream('S', ['n2', 'n3', 'n4'], { config: true }),

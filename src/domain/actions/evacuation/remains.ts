@@ -1,5 +1,5 @@
-import type { ServerName } from '../../base/ids';
-import type { EvacuationCluster, EvacuationRow, Remains } from './evacuation';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { EvacuationCluster, EvacuationRow, Remains } from './evacuation.ts';
 
 /** Nothing remains only if the server's own totals show no stream or consumer replicas, and another server is the meta leader. */
 export function remainsOn(

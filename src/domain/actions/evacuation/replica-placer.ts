@@ -1,6 +1,6 @@
-import { add, compare, subtract, type Count } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { add, compare, subtract, type Count } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   constraintsOf,
   freeBytes,
@@ -8,10 +8,10 @@ import {
   placementContext,
   type PlacementContext,
   type PlacementObstacle,
-} from '../../cluster/placement/constraints';
-import { candidatesFor } from '../../cluster/placement/explain';
-import { placementRow } from '../../cluster/placement/row';
-import type { StayReason } from './evacuation';
+} from '#domain/cluster/placement/constraints.ts';
+import { candidatesFor } from '#domain/cluster/placement/explain.ts';
+import { placementRow } from '#domain/cluster/placement/row.ts';
+import type { StayReason } from './evacuation.ts';
 
 /** Finds new servers for replicas, one by one. Each placement changes the capacity left for later ones. */
 export class ReplicaPlacer {

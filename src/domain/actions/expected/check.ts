@@ -1,15 +1,15 @@
-import { deepEqual } from '../../base/equality';
-import type { ConsumerKey, StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { Disappearance } from '../../cluster/diagnosis/expected/deviation';
-import type { ClusterModel, ConsumerModel } from '../../cluster/model/cluster-model';
-import { floorOf } from '../../cluster/model/consumer-floor';
-import type { AssetConfig } from '../../replies/client-event';
-import type { ActivityRow, ChangedField } from '../audit/activity';
-import { configChanges } from '../audit/config-changes';
-import { Deletions, moreTelling } from './deletions';
-import { noChanges, type ConsumerEntry, type Entry, type ExpectedList } from './expected-list';
-import { Knowledge } from './knowledge';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Disappearance } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import type { ClusterModel, ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
+import type { AssetConfig } from '#domain/replies/client-event.ts';
+import type { ActivityRow, ChangedField } from '#domain/actions/audit/activity.ts';
+import { configChanges } from '#domain/actions/audit/config-changes.ts';
+import { Deletions, moreTelling } from './deletions.ts';
+import { noChanges, type ConsumerEntry, type Entry, type ExpectedList } from './expected-list.ts';
+import { Knowledge } from './knowledge.ts';
 
 /** What a check has changed of the things that are stored beside the list. */
 export interface CheckResult {

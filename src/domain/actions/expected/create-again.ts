@@ -1,11 +1,11 @@
-import { count, type Count, type Limit } from '../../base/count';
-import { streamPlace, type ConsumerName, type StreamKey } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import { jsonText } from '../../config/schema/json-text';
-import { plain } from '../../config/schema/write';
-import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../replies/jsz';
-import type { Command } from '../commands/command';
-import type { ConsumerStart } from './rows';
+import { count, type Count, type Limit } from '#domain/base/count.ts';
+import { streamPlace, type ConsumerName, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { plain } from '#domain/config/schema/write.ts';
+import type { ReportedConsumerConfig, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { ConsumerStart } from './rows.ts';
 
 /** A stream cannot be created sealed. */
 export function createStreamAgain(stream: StreamKey, config: ReportedStreamConfig): Command {

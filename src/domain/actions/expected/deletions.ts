@@ -1,9 +1,9 @@
-import type { StreamKey } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { Disappearance } from '../../cluster/diagnosis/expected/deviation';
-import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
-import type { ActivityRow } from '../audit/activity';
-import { deletionOf } from '../audit/activity-filter';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Disappearance } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import { streamOfPart, type ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import { deletionOf } from '#domain/actions/audit/activity-filter.ts';
 
 /** A follower may report an asset for this long after its deletion (ms). */
 const reportDelay: DurationMs = 3000;

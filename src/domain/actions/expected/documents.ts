@@ -1,10 +1,10 @@
-import { isRecord } from '../../../lib/is-record';
-import { count } from '../../base/count';
-import { consumerPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { Disappearance } from '../../cluster/diagnosis/expected/deviation';
-import type { AssetConfig } from '../../replies/client-event';
-import { newConsumerEntry, newEntry, type ExpectedList } from './expected-list';
+import { isRecord } from '#lib/is-record.ts';
+import { count } from '#domain/base/count.ts';
+import { consumerPlace, type AccountId, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { Disappearance } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import type { AssetConfig } from '#domain/replies/client-event.ts';
+import { newConsumerEntry, newEntry, type ExpectedList } from './expected-list.ts';
 
 /** An asset's key, the index of its configuration, and its subjects or filters. */
 type StoredAsset<Key> = readonly [Key, number, readonly string[]];

@@ -1,10 +1,10 @@
-import { err, ok, type Result } from '../../../lib/result';
-import { consumerKey, type ConsumerName, type StreamKey } from '../../base/ids';
-import { isSystemMade } from '../../base/system-streams';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { countUnnamedServers } from '../../cluster/model/unnamed-servers';
-import { newConsumerEntry, newEntry, type ExpectedList, type Signature } from './expected-list';
-import { absentServer, isReading, unreadStreams } from './knowledge';
+import { err, ok, type Result } from '#lib/result.ts';
+import { consumerKey, type ConsumerName, type StreamKey } from '#domain/base/ids.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import { newConsumerEntry, newEntry, type ExpectedList, type Signature } from './expected-list.ts';
+import { absentServer, isReading, unreadStreams } from './knowledge.ts';
 
 export type ListEdit =
   /** Replaces the list with what exists now. */

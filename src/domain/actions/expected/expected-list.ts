@@ -1,9 +1,9 @@
-import type { Count } from '../../base/count';
-import type { AccountId, ConsumerKey, StreamKey } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { Disappearance } from '../../cluster/diagnosis/expected/deviation';
-import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../replies/jsz';
-import type { ChangedField } from '../audit/activity';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { Disappearance } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import type { ReportedConsumerConfig, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { ChangedField } from '#domain/actions/audit/activity.ts';
 
 /** The streams and consumers that should exist. */
 export interface ExpectedList {

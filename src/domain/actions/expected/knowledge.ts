@@ -1,7 +1,7 @@
-import { streamPlace, type ServerName, type StreamKey } from '../../base/ids';
-import { startupGracePeriod } from '../../cluster/assembly/forget';
-import type { ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { countUnnamedServers } from '../../cluster/model/unnamed-servers';
+import { streamPlace, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import { startupGracePeriod } from '#domain/cluster/assembly/forget.ts';
+import type { ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
 
 const storing = ({ servers }: ClusterModel) => [...servers.values()].filter(({ jetstream }) => jetstream !== false);
 

@@ -1,12 +1,12 @@
-import { add, type Count } from '../../base/count';
-import { consumerPlace, streamPlace, type ConsumerName, type StreamKey } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { Deviation } from '../../cluster/diagnosis/expected/deviation';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import type { AssetConfig } from '../../replies/client-event';
-import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../replies/jsz';
-import { isListableConsumer, isListableStream } from './edit';
-import { noChanges, type ConsumerEntry, type Entry, type ExpectedList, type Signature } from './expected-list';
+import { add, type Count } from '#domain/base/count.ts';
+import { consumerPlace, streamPlace, type ConsumerName, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Deviation } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { AssetConfig } from '#domain/replies/client-event.ts';
+import type { ReportedConsumerConfig, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { isListableConsumer, isListableStream } from './edit.ts';
+import { noChanges, type ConsumerEntry, type Entry, type ExpectedList, type Signature } from './expected-list.ts';
 
 /** Most urgent first. `retired`: deleted in Conclave. `new`: not on the list. */
 export const expectedStates = ['missing', 'changed', 'retired', 'unknown', 'new', 'matching'] as const;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, aConsumer, peerRow, type TestCluster } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { modelOf } from '../../../testing/replay';
-import { clusterName, serverName, streamPlace, type StreamKey } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { aCluster, aConsumer, peerRow, type TestCluster } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { clusterName, serverName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   maxLeaderMoves,
   planLeaderBalance,
@@ -11,7 +11,7 @@ import {
   stepOf,
   type LeaderInput,
   type LeaderPlan,
-} from './leaders';
+} from './leaders.ts';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 const inputOf = (cluster: TestCluster, rates: Readonly<Record<string, number>> = {}): LeaderInput => {

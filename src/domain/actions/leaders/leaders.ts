@@ -1,13 +1,13 @@
-import type { ServerName, StreamKey } from '../../base/ids';
-import { allAtLeast } from '../../base/version';
-import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInService } from '../../cluster/model/presence';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import { isChanging, leaderOf, stepDownRefusal, type ReplicatedAsset } from '../preconditions/group';
-import { preferredSince } from '../preconditions/min-versions';
-import { successionOf } from '../preconditions/successor';
-import type { SequenceStep } from '../steps/run-steps';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { allAtLeast } from '#domain/base/version.ts';
+import type { ConsumerModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { isChanging, leaderOf, stepDownRefusal, type ReplicatedAsset } from '#domain/actions/preconditions/group.ts';
+import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
+import { successionOf } from '#domain/actions/preconditions/successor.ts';
+import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
 
 /** A leadership transfer from one peer to another, by a step-down with a preferred leader. */
 export interface LeaderMove {

@@ -1,5 +1,5 @@
-import type { DomainName, ServerName, StreamKey } from '../../base/ids';
-import { consumerReplicaCount } from '../../cluster/assembly/consumer-group';
+import type { DomainName, ServerName, StreamKey } from '#domain/base/ids.ts';
+import { consumerReplicaCount } from '#domain/cluster/assembly/consumer-group.ts';
 import type {
   ConsumerModel,
   MetaGroup,
@@ -7,14 +7,14 @@ import type {
   ReplicaModel,
   ServerModel,
   StreamModel,
-} from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInLameDuck, isInService, isLate } from '../../cluster/model/presence';
-import { runsJetStream } from '../../cluster/model/standalone-servers';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import { readinessOf } from '../evacuation/plan';
-import { isChanging } from '../preconditions/group';
-import type { Blocker } from './checklist';
+} from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInLameDuck, isInService, isLate } from '#domain/cluster/model/presence.ts';
+import { runsJetStream } from '#domain/cluster/model/standalone-servers.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { readinessOf } from '#domain/actions/evacuation/plan.ts';
+import { isChanging } from '#domain/actions/preconditions/group.ts';
+import type { Blocker } from './checklist.ts';
 
 export interface BlockerOptions {
   /** Also require every replica to be in sync, as before restarting the next server. */

@@ -1,11 +1,11 @@
-import type { AccountId, DomainName, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { Finding } from '../../cluster/diagnosis/finding';
-import type { ConsumerModel, Presence, StreamModel } from '../../cluster/model/cluster-model';
-import type { Cut } from '../../cluster/model/usable-votes';
-import type { Quorum } from '../../cluster/raft/quorum';
-import type { Remains } from '../evacuation/evacuation';
-import type { StopGrant } from './stop-grant';
+import type { AccountId, DomainName, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { ConsumerModel, Presence, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Cut } from '#domain/cluster/model/usable-votes.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import type { Remains } from '#domain/actions/evacuation/evacuation.ts';
+import type { StopGrant } from './stop-grant.ts';
 
 /**
  * The progress of a checklist step. Derived from the cluster for as long as that can show it, so that a page opened later

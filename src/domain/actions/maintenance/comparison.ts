@@ -1,8 +1,8 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import type { StreamModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import { leaderOf } from '../preconditions/group';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { leaderOf } from '#domain/actions/preconditions/group.ts';
 
 /** In the order in which a URL holds them, so new ones go last. */
 const storedFigures = [

@@ -1,7 +1,7 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ClusterModel, RoundModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
-import { maxLinkReportAge } from '../../cluster/topology/period';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { maxLinkReportAge } from '#domain/cluster/topology/period.ts';
 
 /** Older streams are not relied on, even if the budget puts more than this between their polls (ms). */
 const maxStreamsAge: DurationMs = 45_000;

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
-import { aRun, changed } from '../../../testing/evacuate';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import type { Observation } from '../../replies/observation';
-import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
-import type { ChecklistStep } from './checklist';
-import { decommissionChecklist } from './decommission';
-import { leadersStep } from './steps';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { aRun, changed } from '#testing/evacuate.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import {
+  evacuationClusterOf,
+  type EvacuationCluster,
+  type EvacuationRun,
+} from '#domain/actions/evacuation/evacuation.ts';
+import type { ChecklistStep } from './checklist.ts';
+import { decommissionChecklist } from './decommission.ts';
+import { leadersStep } from './steps.ts';
 
 const n1 = serverName('n1');
 const hub = domainName('');

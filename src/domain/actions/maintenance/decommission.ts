@@ -1,15 +1,26 @@
-import { domainName, type ServerName } from '../../base/ids';
-import type { MetaGroup, ServerModel } from '../../cluster/model/cluster-model';
-import { isInService, isNotResponding } from '../../cluster/model/presence';
-import { peerIdOf } from '../../cluster/raft/peer-id';
-import type { EvacuationCluster, EvacuationRow, EvacuationRun, Remains } from '../evacuation/evacuation';
-import { evacuation } from '../evacuation/plan';
-import { hasUnlocatedReplicas } from '../rules/server-loss';
-import { mayHoldUnloaded } from '../rules/unloaded-accounts';
-import { blockersOf } from './blockers';
-import { isPassed, lockLaterSteps, type ChecklistStep, type ChecklistStepState, type Decommission } from './checklist';
-import { isRemoved } from './removed';
-import { stopStep } from './steps';
+import { domainName, type ServerName } from '#domain/base/ids.ts';
+import type { MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import type {
+  EvacuationCluster,
+  EvacuationRow,
+  EvacuationRun,
+  Remains,
+} from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { hasUnlocatedReplicas } from '#domain/actions/rules/server-loss.ts';
+import { mayHoldUnloaded } from '#domain/actions/rules/unloaded-accounts.ts';
+import { blockersOf } from './blockers.ts';
+import {
+  isPassed,
+  lockLaterSteps,
+  type ChecklistStep,
+  type ChecklistStepState,
+  type Decommission,
+} from './checklist.ts';
+import { isRemoved } from './removed.ts';
+import { stopStep } from './steps.ts';
 
 /**
  * The decommissioning steps, with progress derived from the cluster: no blockers, leaders moved, evacuated, not the

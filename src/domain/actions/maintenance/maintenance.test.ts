@@ -1,18 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, aConsumer, at, type TestCluster, peerRow } from '../../../testing/builders';
-import { aRun } from '../../../testing/evacuate';
-import { decisionOn, grantOfPage } from '../../../testing/maintenance';
-import { modelOf, Replay } from '../../../testing/replay';
-import { domainName, serverName } from '../../base/ids';
-import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incident-board';
-import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
-import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
-import { consumerBlockers } from './blockers';
-import { figuresOf, readFigures, writeFigures } from './comparison';
-import { areStreamsCurrent } from './current-picture';
-import { maintenanceModes, maintenanceOf, serverInTurn, type MaintenanceChoices } from './maintenance';
-import { recoveryBlockers } from './recovery';
-import { assetsOf, secondFailures, tagOf } from './stop-impact';
+import { aCluster, aConsumer, at, type TestCluster, peerRow } from '#testing/builders.ts';
+import { aRun } from '#testing/evacuate.ts';
+import { decisionOn, grantOfPage } from '#testing/maintenance.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import { isForeseen, isOver } from '#domain/cluster/diagnosis/planned-stop.ts';
+import {
+  evacuationClusterOf,
+  type EvacuationCluster,
+  type EvacuationRun,
+} from '#domain/actions/evacuation/evacuation.ts';
+import { consumerBlockers } from './blockers.ts';
+import { figuresOf, readFigures, writeFigures } from './comparison.ts';
+import { areStreamsCurrent } from './current-picture.ts';
+import { maintenanceModes, maintenanceOf, serverInTurn, type MaintenanceChoices } from './maintenance.ts';
+import { recoveryBlockers } from './recovery.ts';
+import { assetsOf, secondFailures, tagOf } from './stop-impact.ts';
 
 const n1 = serverName('n1');
 const config = { config: true };

@@ -4,15 +4,15 @@ import type {
   MetaGroup,
   ServerModel,
   StreamModel,
-} from '../../cluster/model/cluster-model';
-import { isInService, isLate, isNotResponding } from '../../cluster/model/presence';
-import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
-import { consumerBlockers, streamBlockers } from './blockers';
-import type { Blocker } from './checklist';
-import { isPictureCurrent } from './current-picture';
-import { isRemoved } from './removed';
-import { unhealthyAmong } from './self-reported-health';
-import { pageHolder, type StopGrant } from './stop-grant';
+} from '#domain/cluster/model/cluster-model.ts';
+import { isInService, isLate, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { evacuationClusterOf, type EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { consumerBlockers, streamBlockers } from './blockers.ts';
+import type { Blocker } from './checklist.ts';
+import { isPictureCurrent } from './current-picture.ts';
+import { isRemoved } from './removed.ts';
+import { unhealthyAmong } from './self-reported-health.ts';
+import { pageHolder, type StopGrant } from './stop-grant.ts';
 
 /** What a server still lacks after a start. Empty once it has caught up. */
 export function recoveryBlockers(

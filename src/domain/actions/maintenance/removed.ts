@@ -1,6 +1,6 @@
-import type { ServerName } from '../../base/ids';
-import type { MetaGroup } from '../../cluster/model/cluster-model';
-import { peerIdOf } from '../../cluster/raft/peer-id';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
 
 /** No longer a peer according to the meta leader, which may know it only by its id. */
 export function isRemoved(name: ServerName, meta: MetaGroup | undefined): boolean {

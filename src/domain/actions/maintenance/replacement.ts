@@ -1,16 +1,16 @@
-import { compareNames } from '../../../lib/compare-names';
-import type { DomainName, ServerName } from '../../base/ids';
-import type { ConsumerModel, MetaPeer, StreamModel } from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInService, isResponding } from '../../cluster/model/presence';
-import { peerIdOf } from '../../cluster/raft/peer-id';
-import type { PeerTarget } from '../commands/command';
-import type { EvacuationCluster, StayReason } from '../evacuation/evacuation';
-import { ReplicaPlacer } from '../evacuation/replica-placer';
-import { isOn } from '../rules/server-loss';
-import { blockersOf, consumerBlockers } from './blockers';
-import type { Blocker } from './checklist';
-import { areAssetsRead } from './stop-impact';
+import { compareNames } from '#lib/compare-names.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { ConsumerModel, MetaPeer, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInService, isResponding } from '#domain/cluster/model/presence.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import type { PeerTarget } from '#domain/actions/commands/command.ts';
+import type { EvacuationCluster, StayReason } from '#domain/actions/evacuation/evacuation.ts';
+import { ReplicaPlacer } from '#domain/actions/evacuation/replica-placer.ts';
+import { isOn } from '#domain/actions/rules/server-loss.ts';
+import { blockersOf, consumerBlockers } from './blockers.ts';
+import type { Blocker } from './checklist.ts';
+import { areAssetsRead } from './stop-impact.ts';
 
 /** Where the replacement of a lost server stands. Nobody has to say what became of it: the cluster shows that. */
 export type Replacement = { readonly stage: 'unknown' | 'noMetaLeader' } | AwayServer | Refill;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
-import { rollingRestart, type RollingRestart } from '../../../testing/maintenance';
-import { modelOf, Replay } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
-import type { ChecklistStep } from './checklist';
-import { newestStart } from './rolling-restart';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { rollingRestart, type RollingRestart } from '#testing/maintenance.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { evacuationClusterOf, type EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import type { ChecklistStep } from './checklist.ts';
+import { newestStart } from './rolling-restart.ts';
 
 const hub = domainName('');
 const config = { config: true };

@@ -1,10 +1,10 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import type { ServerMs } from '../../base/time';
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import { hasAnnouncedShutdown, isNotResponding } from '../../cluster/model/presence';
-import { naturalKey } from '../../cluster/placement/natural-key';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import type { ChecklistStep, RestartRow, RestartState } from './checklist';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { hasAnnouncedShutdown, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { naturalKey } from '#domain/cluster/placement/natural-key.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import type { ChecklistStep, RestartRow, RestartState } from './checklist.ts';
 
 export interface RestartOrder {
   readonly servers: readonly RestartRow[];

@@ -1,6 +1,6 @@
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import { cutsAmong, type Cut } from '../../cluster/model/usable-votes';
-import type { Blocker } from './checklist';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { cutsAmong, type Cut } from '#domain/cluster/model/usable-votes.ts';
+import type { Blocker } from './checklist.ts';
 
 /**
  * The broken routes between the servers that keep running. Clients of one end could not reach a leader on the other, even

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { PolledScenario } from '../../../testing/arbitrary';
-import { live } from '../../../testing/builders';
-import { rollingRestart } from '../../../testing/maintenance';
-import { test } from '../../../testing/property';
-import { modelOf } from '../../../testing/replay';
-import { histories, isReplicaInSync, isUp, leaderOf, serverNames } from '../../../testing/truth';
-import { domainName, serverName } from '../../base/ids';
-import { evacuationClusterOf } from '../evacuation/evacuation';
-import type { ChecklistStep } from './checklist';
-import { decommissionChecklist } from './decommission';
-import { newestStart } from './rolling-restart';
-import { leadersStep } from './steps';
+import type { PolledScenario } from '#testing/arbitrary.ts';
+import { live } from '#testing/builders.ts';
+import { rollingRestart } from '#testing/maintenance.ts';
+import { test } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { histories, isReplicaInSync, isUp, leaderOf, serverNames } from '#testing/truth.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import type { ChecklistStep } from './checklist.ts';
+import { decommissionChecklist } from './decommission.ts';
+import { newestStart } from './rolling-restart.ts';
+import { leadersStep } from './steps.ts';
 
 const hub = domainName('');
 const always = () => true;

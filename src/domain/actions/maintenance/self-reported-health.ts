@@ -1,5 +1,5 @@
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import type { Blocker, SelfReportedHealth } from './checklist';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Blocker, SelfReportedHealth } from './checklist.ts';
 
 /** Summarises the servers' self-reported health, as of the oldest report. */
 export function selfReportedHealthOf(servers: readonly ServerModel[]): SelfReportedHealth {

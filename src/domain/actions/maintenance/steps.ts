@@ -1,11 +1,11 @@
-import type { LocalMs } from '../../base/time';
-import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInLameDuck, isLate, isNotResponding } from '../../cluster/model/presence';
-import { movesOff, type LeaderMove } from '../leaders/leaders';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import { isChanging, leaderOf, type ReplicatedAsset } from '../preconditions/group';
-import type { ChecklistStep, ChecklistStepState } from './checklist';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ConsumerModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInLameDuck, isLate, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { movesOff, type LeaderMove } from '#domain/actions/leaders/leaders.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { isChanging, leaderOf, type ReplicatedAsset } from '#domain/actions/preconditions/group.ts';
+import type { ChecklistStep, ChecklistStepState } from './checklist.ts';
 
 /** Whether the stream's account API is reachable, so that its leader can be asked to step down. */
 export type IsAccountReachable = (stream: StreamModel) => boolean;

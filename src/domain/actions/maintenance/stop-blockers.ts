@@ -6,11 +6,11 @@
  *   a cost of the stop, which a person can accept (see `stop-impact.ts`).
  * - Otherwise a peer is away or behind. That is a blocker, which nobody can accept.
  */
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import { timeToForm } from '../../cluster/assembly/coming-and-going';
-import { consumerReplicaCount } from '../../cluster/assembly/consumer-group';
-import type { Finding, FindingSubject } from '../../cluster/diagnosis/finding';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { timeToForm } from '#domain/cluster/assembly/coming-and-going.ts';
+import { consumerReplicaCount } from '#domain/cluster/assembly/consumer-group.ts';
+import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
 import type {
   ConsumerModel,
   MetaGroup,
@@ -18,17 +18,17 @@ import type {
   ServerHealth,
   ServerModel,
   StreamModel,
-} from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInService } from '../../cluster/model/presence';
-import type { Cut } from '../../cluster/model/usable-votes';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import { isChanging, type ReplicatedAsset } from '../preconditions/group';
-import { isStandalone, metaBlockers, predatesStart } from './blockers';
-import { namedConsumer, namedStream, type Blocker } from './checklist';
-import { routeBlockers } from './route-blockers';
-import { unhealthyAmong } from './self-reported-health';
-import { hasKeptUp, type WriteMarks } from './write-marks';
+} from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { Cut } from '#domain/cluster/model/usable-votes.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { isChanging, type ReplicatedAsset } from '#domain/actions/preconditions/group.ts';
+import { isStandalone, metaBlockers, predatesStart } from './blockers.ts';
+import { namedConsumer, namedStream, type Blocker } from './checklist.ts';
+import { routeBlockers } from './route-blockers.ts';
+import { unhealthyAmong } from './self-reported-health.ts';
+import { hasKeptUp, type WriteMarks } from './write-marks.ts';
 
 export interface StopScene {
   readonly cluster: EvacuationCluster;

@@ -1,20 +1,20 @@
 /** Whether a server is safe to stop. The engine decides that here, for the Maintenance page and for scripts alike. */
-import type { ServerName } from '../../base/ids';
-import { findingsBearing } from '../../cluster/diagnosis/bearing';
-import type { Finding, FindingSubject } from '../../cluster/diagnosis/finding';
-import type { Incident } from '../../cluster/diagnosis/incident';
-import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInService } from '../../cluster/model/presence';
-import { keyOfMove, movesOff } from '../leaders/leaders';
-import { damagedOn, peersOf } from '../preconditions/group';
-import { namedConsumer, namedStream, type Blocker, type NamedStream, type SelfReportedHealth } from './checklist';
-import { selfReportedHealthOf } from './self-reported-health';
-import { leadersStep, ledBy, type IsAccountReachable, type LeaderTerms, type StepWithId } from './steps';
-import { judgeGroups, type StopScene, type GroupJudgement } from './stop-blockers';
-import { isHeldBy, type StoredGrant } from './stop-grant';
-import { stopImpactOf, type NamedImpact } from './stop-impact';
-import { hasKeptUp } from './write-marks';
+import type { ServerName } from '#domain/base/ids.ts';
+import { findingsBearing } from '#domain/cluster/diagnosis/bearing.ts';
+import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { ConsumerModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { keyOfMove, movesOff } from '#domain/actions/leaders/leaders.ts';
+import { damagedOn, peersOf } from '#domain/actions/preconditions/group.ts';
+import { namedConsumer, namedStream, type Blocker, type NamedStream, type SelfReportedHealth } from './checklist.ts';
+import { selfReportedHealthOf } from './self-reported-health.ts';
+import { leadersStep, ledBy, type IsAccountReachable, type LeaderTerms, type StepWithId } from './steps.ts';
+import { judgeGroups, type StopScene, type GroupJudgement } from './stop-blockers.ts';
+import { isHeldBy, type StoredGrant } from './stop-grant.ts';
+import { stopImpactOf, type NamedImpact } from './stop-impact.ts';
+import { hasKeptUp } from './write-marks.ts';
 
 export interface StopFacts extends Omit<StopScene, 'unreliable'>, LeaderTerms {
   /** Streams, consumers and routes have been read lately, and the rules have run. */

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { serverName, type ServerName } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
 
 /** The permission to stop a server. A cluster has one at most. */
 export interface StopGrant {

@@ -1,10 +1,10 @@
-import type { ServerName } from '../../base/ids';
-import { failureImpactOf, type FailureImpactCluster } from '../../cluster/failure-impact/failure-impact';
-import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { isInService, isResponding } from '../../cluster/model/presence';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import type { NamedConsumer, NamedStream } from './checklist';
+import type { ServerName } from '#domain/base/ids.ts';
+import { failureImpactOf, type FailureImpactCluster } from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { ConsumerModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { isInService, isResponding } from '#domain/cluster/model/presence.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import type { NamedConsumer, NamedStream } from './checklist.ts';
 
 /** What is unavailable while one server is down. */
 export interface StopImpact {

@@ -2,10 +2,10 @@
  * One poll cannot tell a replica that has just stopped from messages in flight. So the leader's last sequence is noted at
  * each poll, and a follower counts as in sync only once it has what the leader had a second before its own report.
  */
-import { compare, type Count } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** A follower that keeps up stores a message within this time of its leader (ms). */
 export const inFlightFor: DurationMs = 1000;

@@ -1,9 +1,9 @@
 /** What cancelling a move can lose, because older servers move a stream's consumers apart from the stream. */
-import { mayHaveFault, parseVersion } from '../../base/version';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { quorumOf } from '../../cluster/raft/quorum';
-import { allServersSupport } from '../commands/action';
-import { crashSafeMoveSince } from './min-versions';
+import { mayHaveFault, parseVersion } from '#domain/base/version.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import { allServersSupport } from '#domain/actions/commands/action.ts';
+import { crashSafeMoveSince } from './min-versions.ts';
 
 export function cancelMayRemove(model: ClusterModel, stream: StreamModel): boolean {
   const retention = stream.config?.retention;

@@ -13,23 +13,23 @@
  * come to a new replica too late, and a leader that is leaving stays the source of the copy although a quorum remains.
  * With a crash, scaling such a stream from two replicas to one has that fault too.
  */
-import type { AccountId, DomainName, ServerName } from '../../base/ids';
-import { isAtLeast, parseVersion, type Version } from '../../base/version';
-import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isResponding } from '../../cluster/model/presence';
-import { quorumOf } from '../../cluster/raft/quorum';
-import type { Plan } from '../commands/command';
-import type { CrashRisk } from '../commands/refusal';
-import { detourObstacle } from './detour';
-import { isInSync, leaderOf } from './group';
+import type { AccountId, DomainName, ServerName } from '#domain/base/ids.ts';
+import { isAtLeast, parseVersion, type Version } from '#domain/base/version.ts';
+import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import type { CrashRisk } from '#domain/actions/commands/refusal.ts';
+import { detourObstacle } from './detour.ts';
+import { isInSync, leaderOf } from './group.ts';
 import {
   crashSafeMoveSince,
   durableMoveSince,
   emptyVoteIgnoredSince,
   forgetsUpdatedStreams,
   interestCopyFaultSince,
-} from './min-versions';
-import { thinningCauses } from './thinning';
+} from './min-versions.ts';
+import { thinningCauses } from './thinning.ts';
 
 /**
  * Unless a detour avoids it, a run leaves out a stream with any of these, and a single action is refused or, for

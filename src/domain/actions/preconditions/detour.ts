@@ -2,11 +2,11 @@
  * A detour is the way around the fault of interest streams: the stream has Limits retention for as long as its peers
  * change, so that a replica keeps every message although its consumers have not come yet, or have already left.
  */
-import { approximate, type Count, type Limit } from '../../base/count';
-import { isSystemMade } from '../../base/system-streams';
-import { removedFrom } from '../../cluster/losses/compare';
-import type { StreamModel } from '../../cluster/model/cluster-model';
-import { realSettingsOf } from '../../cluster/model/real-settings';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import { removedFrom } from '#domain/cluster/losses/compare.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
 
 /**
  * A new replica replays the stream's Raft log, and with Limits retention it stores the messages again that the others

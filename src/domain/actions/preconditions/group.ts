@@ -1,10 +1,10 @@
-import type { ServerName } from '../../base/ids';
-import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
-import { isEmptyReplica } from '../../cluster/raft/store-status';
-import { isTooOld, type PermitContext, type Verification } from '../commands/action';
-import type { Plan, PlanBasis, VerifiedResult } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { isEmptyReplica } from '#domain/cluster/raft/store-status.ts';
+import { isTooOld, type PermitContext, type Verification } from '#domain/actions/commands/action.ts';
+import type { Plan, PlanBasis, VerifiedResult } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 
 /** A stream or consumer with its Raft group. */
 export interface ReplicatedAsset {

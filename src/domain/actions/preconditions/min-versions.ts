@@ -1,4 +1,4 @@
-import { isAtLeast, type Version } from '../../base/version';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
 
 /**
  * The first version whose step-downs accept a preferred server; older ones reject it with an unrelated error or ignore

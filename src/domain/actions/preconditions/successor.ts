@@ -1,10 +1,10 @@
 /** Who may take over from a leader. Every step-down that Conclave makes chooses here. */
-import type { ServerName } from '../../base/ids';
-import type { MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
-import type { LeaderChange, UnfitPeer } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { damagedOn, leaderOf, type ReplicatedAsset } from './group';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { MetaGroup, ReplicaModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { LeaderChange, UnfitPeer } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { damagedOn, leaderOf, type ReplicatedAsset } from './group.ts';
 
 type Servers = ReadonlyMap<ServerName, ServerModel>;
 

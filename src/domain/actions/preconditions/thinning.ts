@@ -1,10 +1,10 @@
 /** How a change can leave one replica without messages that the others keep. A plan names these, and goes ahead. */
-import { isAtLeast } from '../../base/version';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { exceeds } from '../../config/stream/context';
-import type { StreamConfig } from '../../config/stream/fields';
-import type { Plan, ThinningCause } from '../commands/command';
-import { thinsUpdatedStreams, wholeScaleUpSince } from './min-versions';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { exceeds } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { Plan, ThinningCause } from '#domain/actions/commands/command.ts';
+import { thinsUpdatedStreams, wholeScaleUpSince } from './min-versions.ts';
 
 interface Change {
   readonly kept: number;

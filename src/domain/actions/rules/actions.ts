@@ -1,33 +1,38 @@
-import { withDomainOption } from '../../base/shell';
-import type { DurationMs } from '../../base/time';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { reaches } from '../../session/access/levels';
-import { accountAndDomainOf } from '../commands/account-of';
-import type { Action, PermitContext, ReplyKind, Verification } from '../commands/action';
-import type { Command, CommandKind, ConfirmedPlan, Effect, Plan } from '../commands/command';
-import { noPreflight, noPreflightResult, type Preflight, type PreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { sameBasis } from '../preconditions/group';
-import { consumerCreate, consumerUpdate } from './consumer-config';
-import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
-import { withConversion } from './converting';
-import { withGrantedStop } from './granted-stop';
-import { withLostAcks } from './lost-acks';
-import { withLostPositions } from './lost-positions';
-import { metaRescue } from './meta-rescue';
-import { metaStepDown } from './meta-step-down';
-import { withRemoval } from './removal';
-import { clientClose, clientNudge, serverReload } from './server-calls';
-import { serverEvacuate } from './server-evacuate';
-import { serverRemove } from './server-remove';
-import { streamCreate, streamUpdate } from './stream-config';
-import { messageDelete, streamPurge } from './stream-content';
-import { streamDelete } from './stream-delete';
-import { streamMove } from './stream-move';
-import { streamCancelMove, streamPeerRemove } from './stream-replicas';
-import { streamRestore } from './stream-restore';
-import { streamScale } from './stream-scale';
-import { consumerStepDown, streamStepDown } from './stream-step-down';
+import { withDomainOption } from '#domain/base/shell.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { reaches } from '#domain/session/access/levels.ts';
+import { accountAndDomainOf } from '#domain/actions/commands/account-of.ts';
+import type { Action, PermitContext, ReplyKind, Verification } from '#domain/actions/commands/action.ts';
+import type { Command, CommandKind, ConfirmedPlan, Effect, Plan } from '#domain/actions/commands/command.ts';
+import {
+  noPreflight,
+  noPreflightResult,
+  type Preflight,
+  type PreflightResult,
+} from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { sameBasis } from '#domain/actions/preconditions/group.ts';
+import { consumerCreate, consumerUpdate } from './consumer-config.ts';
+import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery.ts';
+import { withConversion } from './converting.ts';
+import { withGrantedStop } from './granted-stop.ts';
+import { withLostAcks } from './lost-acks.ts';
+import { withLostPositions } from './lost-positions.ts';
+import { metaRescue } from './meta-rescue.ts';
+import { metaStepDown } from './meta-step-down.ts';
+import { withRemoval } from './removal.ts';
+import { clientClose, clientNudge, serverReload } from './server-calls.ts';
+import { serverEvacuate } from './server-evacuate.ts';
+import { serverRemove } from './server-remove.ts';
+import { streamCreate, streamUpdate } from './stream-config.ts';
+import { messageDelete, streamPurge } from './stream-content.ts';
+import { streamDelete } from './stream-delete.ts';
+import { streamMove } from './stream-move.ts';
+import { streamCancelMove, streamPeerRemove } from './stream-replicas.ts';
+import { streamRestore } from './stream-restore.ts';
+import { streamScale } from './stream-scale.ts';
+import { consumerStepDown, streamStepDown } from './stream-step-down.ts';
 
 type CommandOf<Kind extends CommandKind> = Extract<Command, { readonly kind: Kind }>;
 type Actions = { readonly [Kind in CommandKind]: Action<CommandOf<Kind>> };

@@ -1,8 +1,8 @@
-import type { DomainName } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { isMetaHidden } from '../../cluster/model/hidden-meta';
-import { standaloneServers } from '../../cluster/model/standalone-servers';
-import type { RefusalReason } from '../commands/refusal';
+import type { DomainName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isMetaHidden } from '#domain/cluster/model/hidden-meta.ts';
+import { standaloneServers } from '#domain/cluster/model/standalone-servers.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 
 /** Why configurations in a domain cannot be changed, or `null`. Changes need a meta leader or a standalone server. */
 export function administrationRefusal(model: ClusterModel, domain: DomainName): RefusalReason | null {

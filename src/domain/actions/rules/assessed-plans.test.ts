@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { assessedModel } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { defaultMaxAge } from '../commands/action';
-import type { Command } from '../commands/command';
-import { evacuationClusterOf } from '../evacuation/evacuation';
-import { planLeaderBalance, planLeadersOff } from '../leaders/leaders';
-import { planCommand } from './actions';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { assessedModel } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import { planLeaderBalance, planLeadersOff } from '#domain/actions/leaders/leaders.ts';
+import { planCommand } from './actions.ts';
 
 const domain = domainName('');
 const stream = streamKey(domain, accountId('APP'), streamName('S'));

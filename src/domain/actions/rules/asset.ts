@@ -1,10 +1,10 @@
-import { streamPlace, type StreamKey } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { commonRefusal, type PermitContext } from '../commands/action';
-import type { Command, Effect, Plan, PlanBasis } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { groupRefusal } from '../preconditions/group';
-import { administrationRefusal } from './administration';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { commonRefusal, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command, Effect, Plan, PlanBasis } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { groupRefusal } from '#domain/actions/preconditions/group.ts';
+import { administrationRefusal } from './administration.ts';
 
 /** The parts of a plan for a stream or consumer. */
 export interface AssetParts {

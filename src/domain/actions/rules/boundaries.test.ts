@@ -1,15 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { consumerConfig } from '../../config/consumer/fields';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import { rescueChecks, type Command, type Permit } from '../commands/command';
-import { noPreflightResult, type PreflightResult } from '../commands/preflight';
-import { planCommand } from './actions';
-import { rescueAfter } from './meta-rescue';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import { rescueChecks, type Command, type Permit } from '#domain/actions/commands/command.ts';
+import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { planCommand } from './actions.ts';
+import { rescueAfter } from './meta-rescue.ts';
 
 const domain = domainName('');
 const stream = streamKey(domain, accountId('APP'), streamName('S'));

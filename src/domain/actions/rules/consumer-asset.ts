@@ -5,14 +5,14 @@ import {
   type ConsumerName,
   type StreamKey,
   type StreamName,
-} from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConsumerFacts } from '../../config/consumer/info';
-import type { PermitContext } from '../commands/action';
-import type { PlanBasis } from '../commands/command';
-import type { PreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { configRefusal } from './asset';
+} from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
+import type { PermitContext } from '#domain/actions/commands/action.ts';
+import type { PlanBasis } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { configRefusal } from './asset.ts';
 
 /** The parts that identify a consumer. */
 export interface ConsumerAddress {

@@ -1,14 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import { consumerConfig } from '../../config/consumer/fields';
-import type { ConsumerFacts } from '../../config/consumer/info';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { AssetCommand } from '../commands/asset-commands';
-import type { PreflightResult } from '../commands/preflight';
-import { planCommand, verdictOf } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { AssetCommand } from '#domain/actions/commands/asset-commands.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { planCommand, verdictOf } from './actions.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const consumer = consumerKey(stream, consumerName('C'));

@@ -1,16 +1,21 @@
-import { add, compare, subtract, type Count } from '../../base/count';
-import { natsCommand } from '../../base/shell';
-import { isSystemMade } from '../../base/system-streams';
-import type { ServerMs } from '../../base/time';
-import type { Version } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConsumerFacts, ConsumerProgress, PriorityGroup } from '../../config/consumer/info';
-import { allServersSupport, type Action, type PermitContext, type Verification } from '../commands/action';
-import type { Command } from '../commands/command';
-import type { PreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { pauseSince, resetSince } from '../preconditions/min-versions';
-import { assetPlan, jsonBody } from './asset';
+import { add, compare, subtract, type Count } from '#domain/base/count.ts';
+import { natsCommand } from '#domain/base/shell.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerFacts, ConsumerProgress, PriorityGroup } from '#domain/config/consumer/info.ts';
+import {
+  allServersSupport,
+  type Action,
+  type PermitContext,
+  type Verification,
+} from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { pauseSince, resetSince } from '#domain/actions/preconditions/min-versions.ts';
+import { assetPlan, jsonBody } from './asset.ts';
 import {
   consumerAddress,
   consumerBasis,
@@ -18,7 +23,7 @@ import {
   factsIn,
   isSameConsumer,
   type ConsumerAddress,
-} from './consumer-asset';
+} from './consumer-asset.ts';
 
 type Delete = Extract<Command, { kind: 'consumerDelete' }>;
 type Pause = Extract<Command, { kind: 'consumerPause' }>;

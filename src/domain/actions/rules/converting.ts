@@ -1,8 +1,8 @@
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { isTighter } from '../../config/removal/limits';
-import { streamChanges, type StreamEdit } from '../../config/stream/diff';
-import type { PermitContext } from '../commands/action';
-import type { Command, Plan } from '../commands/command';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isTighter } from '#domain/config/removal/limits.ts';
+import { streamChanges, type StreamEdit } from '#domain/config/stream/diff.ts';
+import type { PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
 
 const guarded: readonly Command['kind'][] = ['streamPurge', 'messageDelete', 'streamUpdate', 'streamScale'];
 const limits = ['maxMsgs', 'maxBytes', 'maxAge', 'maxMsgsPerSubject', 'maxMsgSize', 'maxConsumers'] as const;

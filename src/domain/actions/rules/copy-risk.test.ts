@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { ClusterModel, ServerModel } from '../../cluster/model/cluster-model';
-import { emptyComparison, type ConfigComparison } from '../../config/schema/compare-config';
-import { planSpread } from '../spread/spread';
-import { defaultMaxAge } from '../commands/action';
-import type { Command } from '../commands/command';
-import type { PreflightResult } from '../commands/preflight';
-import { evacuationClusterOf } from '../evacuation/evacuation';
-import { evacuation } from '../evacuation/plan';
-import { planCommand } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { emptyComparison, type ConfigComparison } from '#domain/config/schema/compare-config.ts';
+import { planSpread } from '#domain/actions/spread/spread.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { planCommand } from './actions.ts';
 
 const [domain, n1] = [domainName(''), serverName('n1')];
 const stream = streamKey(domain, accountId('APP'), streamName('S'));

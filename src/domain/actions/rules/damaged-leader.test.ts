@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConfigComparison } from '../../config/schema/compare-config';
-import { defaultMaxAge } from '../commands/action';
-import type { Command } from '../commands/command';
-import { planCommand, verdictOf } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ConfigComparison } from '#domain/config/schema/compare-config.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { planCommand, verdictOf } from './actions.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const cluster = aCluster()

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import type { ReportedStreamConfig } from '../../replies/jsz';
-import { planSpread } from '../spread/spread';
-import { defaultMaxAge } from '../commands/action';
-import type { Command } from '../commands/command';
-import { evacuationClusterOf } from '../evacuation/evacuation';
-import { evacuation, streamsOnDetour } from '../evacuation/plan';
-import { CopyRisks, scaling } from '../preconditions/copy-risk';
-import { planCommand } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { planSpread } from '#domain/actions/spread/spread.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import { evacuation, streamsOnDetour } from '#domain/actions/evacuation/plan.ts';
+import { CopyRisks, scaling } from '#domain/actions/preconditions/copy-risk.ts';
+import { planCommand } from './actions.ts';
 
 const [domain, account, n1] = [domainName(''), accountId('APP'), serverName('n1')];
 const stream = streamKey(domain, account, streamName('S'));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { forwardsToServers } from './forwarding';
+import { forwardsToServers } from './forwarding.ts';
 
 it.each([
   [{ republish: { dest: '$JS.a' } }, true],

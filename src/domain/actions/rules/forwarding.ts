@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { isServerSubject } from '../../session/access/server-subject';
+import { isServerSubject } from '#domain/session/access/server-subject.ts';
 
 /** A subject that begins with these is put together from parts of tokens, so it may be any. */
 const cutsTokens = /^\{\{\s*(split|slice|left|right)/i;

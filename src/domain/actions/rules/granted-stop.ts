@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { consumerPlace, type ServerName } from '../../base/ids';
-import type { ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { stopsWithout } from '../../cluster/model/usable-votes';
-import { streamVote } from '../../cluster/model/votes';
-import { parseJsonText } from '../../config/schema/json-text';
-import type { Plan } from '../commands/command';
+import { consumerPlace, type ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { stopsWithout } from '#domain/cluster/model/usable-votes.ts';
+import { streamVote } from '#domain/cluster/model/votes.ts';
+import { parseJsonText } from '#domain/config/schema/json-text.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
 
 /** A group with fewer replicas stops with any one of their servers. */
 const fewestTolerantReplicas = 3;

@@ -2,17 +2,17 @@
  * Some servers take the removal of a message that awaits its ack for an ack. With the ack policy `all`, that acknowledges
  * the earlier outstanding messages too: they are never delivered again, and Interest retention then removes them.
  */
-import { compare, type Count } from '../../base/count';
-import { streamPlace, type StreamKey } from '../../base/ids';
-import { consumersAtRisk, mayHaveAckAllFault } from '../../cluster/diagnosis/servers/ack-all-fault';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { consumersOf } from '../../cluster/model/stream-consumers';
-import { nameOfConsumer } from '../../config/consumer/fields';
-import { limitCauses } from '../../config/removal/limits';
-import type { ConsumerInterest } from '../../config/removal/stored-messages';
-import type { PermitContext } from '../commands/action';
-import type { Command, Plan } from '../commands/command';
-import { noPreflightResult, type PreflightResult } from '../commands/preflight';
+import { compare, type Count } from '#domain/base/count.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { consumersAtRisk, mayHaveAckAllFault } from '#domain/cluster/diagnosis/servers/ack-all-fault.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import { nameOfConsumer } from '#domain/config/consumer/fields.ts';
+import { limitCauses } from '#domain/config/removal/limits.ts';
+import type { ConsumerInterest } from '#domain/config/removal/stored-messages.ts';
+import type { PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
 
 export function mayLoseAcks({ servers }: ClusterModel, stream: StreamKey): boolean {
   const { domain } = streamPlace(stream);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { worker } from '../../../testing/work-states';
-import { accountId, consumerPlace, domainName, peerId, serverName, streamKey, streamName } from '../../base/ids';
-import { defaultMaxAge } from '../commands/action';
-import type { Command } from '../commands/command';
-import { isPlanStillValid, planCommand } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { worker } from '#testing/work-states.ts';
+import { accountId, consumerPlace, domainName, peerId, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { isPlanStillValid, planCommand } from './actions.ts';
 
 const domain = domainName('');
 const stream = streamKey(domain, accountId('APP'), streamName('S'));

@@ -1,15 +1,15 @@
-import { fingerprint } from '../../../lib/fingerprint';
-import type { ConsumerKey, ServerName, StreamKey } from '../../base/ids';
-import type { Version } from '../../base/version';
-import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isLasting } from '../../cluster/model/consumer-plan';
-import { consumersOf } from '../../cluster/model/stream-consumers';
-import { expiresSooner } from '../../config/removal/consumers';
-import { allServersSupport, type PermitContext } from '../commands/action';
-import type { Plan, PlanBasis } from '../commands/command';
-import type { PreflightResult } from '../commands/preflight';
-import { forgetsUpdatedStreams } from '../preconditions/min-versions';
-import { isOn, type PeerIdentity } from './server-loss';
+import { fingerprint } from '#lib/fingerprint.ts';
+import type { ConsumerKey, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import { expiresSooner } from '#domain/config/removal/consumers.ts';
+import { allServersSupport, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Plan, PlanBasis } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { forgetsUpdatedStreams } from '#domain/actions/preconditions/min-versions.ts';
+import { isOn, type PeerIdentity } from './server-loss.ts';
 
 /**
  * From this version on, a consumer's state is replicated to its new server when its stream is scaled down. Older ones copy only its delivered

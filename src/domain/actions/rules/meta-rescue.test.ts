@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { domainName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { defaultMaxAge } from '../commands/action';
-import { rescueChecks, type Command } from '../commands/command';
-import { changesPeers, planCommand, verdictOf } from './actions';
-import { rescueAfter } from './meta-rescue';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import { rescueChecks, type Command } from '#domain/actions/commands/command.ts';
+import { changesPeers, planCommand, verdictOf } from './actions.ts';
+import { rescueAfter } from './meta-rescue.ts';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 const two = five.kill('n3', 'n4', 'n5').withMetaLeader(null);

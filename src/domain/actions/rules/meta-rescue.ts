@@ -1,13 +1,19 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
-import type { DurationMs } from '../../base/time';
-import type { ClusterModel, MetaGroup } from '../../cluster/model/cluster-model';
-import { deploymentName } from '../../cluster/model/deployment-name';
-import { isInService } from '../../cluster/model/presence';
-import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
-import { rescueChecks, type Command } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { rescueSince } from '../preconditions/min-versions';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import { domainOptions, natsCommand, natsRequest } from '#domain/base/shell.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { deploymentName } from '#domain/cluster/model/deployment-name.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import {
+  allServersSupport,
+  cliWithFallback,
+  commonRefusal,
+  type Action,
+  type PermitContext,
+} from '#domain/actions/commands/action.ts';
+import { rescueChecks, type Command } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { rescueSince } from '#domain/actions/preconditions/min-versions.ts';
 
 type MetaRescueCommand = Extract<Command, { kind: 'metaRescue' }>;
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, peerRow, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { clusterName, domainName, serverName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import { verdictOf } from './actions';
-import { metaStepDown, permitMetaStepDown } from './meta-step-down';
+import { aCluster, at, live, peerRow, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { clusterName, domainName, serverName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import { verdictOf } from './actions.ts';
+import { metaStepDown, permitMetaStepDown } from './meta-step-down.ts';
 
 const hub = domainName('');
 const three = aCluster().withServers('n1', 'n2', 'n3');

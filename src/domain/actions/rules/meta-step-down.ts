@@ -1,7 +1,7 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import { domainOptions, natsCommand } from '../../base/shell';
-import type { Version } from '../../base/version';
-import type { ClusterModel, MetaGroup } from '../../cluster/model/cluster-model';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import { domainOptions, natsCommand } from '#domain/base/shell.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
 import {
   allServersSupport,
   commonRefusal,
@@ -9,11 +9,16 @@ import {
   stepDownBody,
   type Action,
   type PermitContext,
-} from '../commands/action';
-import type { Command, LeaderChange, LeaderPlacement, Permit, Plan } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { preferredSince } from '../preconditions/min-versions';
-import { leaderChangeOf, metaSuccessionOf, successionRefusal, type Succession } from '../preconditions/successor';
+} from '#domain/actions/commands/action.ts';
+import type { Command, LeaderChange, LeaderPlacement, Permit, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
+import {
+  leaderChangeOf,
+  metaSuccessionOf,
+  successionRefusal,
+  type Succession,
+} from '#domain/actions/preconditions/successor.ts';
 
 type MetaStepDownCommand = Extract<Command, { kind: 'metaStepDown' }>;
 

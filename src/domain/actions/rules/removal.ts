@@ -1,23 +1,23 @@
 /** Applies the calculation in `config/removal` to every kind of command. */
-import { add } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { consumerPlace, streamName, streamPlace, type StreamKey } from '../../base/ids';
-import type { Removal } from '../../base/removal';
-import { versionsIn } from '../../base/version';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { upstreamOf } from '../../cluster/model/upstreams';
-import { sourcingMayDrop } from '../../config/removal/consumers';
-import { removalByPurge, removalOf, uncounted, type ContentChange } from '../../config/removal/removal';
-import { readRequestedConfig } from '../../config/schema/compare-config';
-import type { StreamConfig } from '../../config/stream/fields';
-import type { StreamSourceConfig } from '../../config/stream/source-fields';
-import { readStreamConfig } from '../../config/stream/wire';
-import { accountAndDomainOf } from '../commands/account-of';
-import type { PermitContext } from '../commands/action';
-import type { Command, Plan } from '../commands/command';
-import { noPreflightResult, type PreflightResult } from '../commands/preflight';
-import { cancelMayRemove } from '../preconditions/cancel-risk';
-import { expiredIn } from './stream-restore';
+import { add } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { consumerPlace, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import { versionsIn } from '#domain/base/version.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { upstreamOf } from '#domain/cluster/model/upstreams.ts';
+import { sourcingMayDrop } from '#domain/config/removal/consumers.ts';
+import { removalByPurge, removalOf, uncounted, type ContentChange } from '#domain/config/removal/removal.ts';
+import { readRequestedConfig } from '#domain/config/schema/compare-config.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StreamSourceConfig } from '#domain/config/stream/source-fields.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { accountAndDomainOf } from '#domain/actions/commands/account-of.ts';
+import type { PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { cancelMayRemove } from '#domain/actions/preconditions/cancel-risk.ts';
+import { expiredIn } from './stream-restore.ts';
 
 type Purge = Pick<Extract<Command, { kind: 'streamPurge' }>, 'filter' | 'upToSequence' | 'keep'>;
 

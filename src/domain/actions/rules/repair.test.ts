@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aCluster, type StreamSpec } from '../../../testing/builders';
-import { modelOf, streamIn } from '../../../testing/replay';
-import { nextRepairStep, type RepairWay } from './repair';
+import { aCluster, type StreamSpec } from '#testing/builders.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { nextRepairStep, type RepairWay } from './repair.ts';
 
 const three = aCluster()
   .withServers('n1', 'n2', 'n3')

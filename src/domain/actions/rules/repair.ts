@@ -1,8 +1,8 @@
-import type { StreamModel } from '../../cluster/model/cluster-model';
-import type { Command, Plan } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { damagedOn, isInSync, isUnderReplicated } from '../preconditions/group';
-import { damageRefusal } from '../preconditions/successor';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { damagedOn, isInSync, isUnderReplicated } from '#domain/actions/preconditions/group.ts';
+import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
 
 /** The two ways that keep the intact replicas: moving the damaged one, and scaling down by the number of damaged ones. */
 export type RepairWay = Extract<Command['kind'], 'streamMove' | 'streamScale'>;

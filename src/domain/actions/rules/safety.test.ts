@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { PolledScenario } from '../../../testing/arbitrary';
-import { at, live, type StreamSpec, type TestCluster } from '../../../testing/builders';
-import { test } from '../../../testing/property';
-import { modelOf } from '../../../testing/replay';
-import { histories, isReplicaInSync, isUp, leaderOf, serverNames as names } from '../../../testing/truth';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { defaultMaxAge } from '../commands/action';
-import type { Command } from '../commands/command';
-import { noPreflightResult, type PreflightResult } from '../commands/preflight';
-import { planCommand } from './actions';
+import type { PolledScenario } from '#testing/arbitrary.ts';
+import { at, live, type StreamSpec, type TestCluster } from '#testing/builders.ts';
+import { test } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { histories, isReplicaInSync, isUp, leaderOf, serverNames as names } from '#testing/truth.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { defaultMaxAge } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { planCommand } from './actions.ts';
 
 /*
  * A permit is based on what servers report. Here the true cluster state is known, and every permitted action must be

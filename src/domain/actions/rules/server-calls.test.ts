@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { ConnectionFacts } from '../../replies/servers';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Command } from '../commands/command';
-import type { PreflightResult } from '../commands/preflight';
-import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { ConnectionFacts } from '#domain/replies/servers.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const n2 = serverName('n2');
 const close: Command = { kind: 'clientClose', server: n2, cid: 7 };

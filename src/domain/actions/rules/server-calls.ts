@@ -1,17 +1,17 @@
-import type { ServerName } from '../../base/ids';
-import { natsRequest } from '../../base/shell';
-import type { ClusterModel, ServerModel } from '../../cluster/model/cluster-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import { natsRequest } from '#domain/base/shell.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   allServersSupport,
   commonRefusal,
   type Action,
   type PermitContext,
   type Verification,
-} from '../commands/action';
-import type { Command, Plan } from '../commands/command';
-import { noPreflight, noPreflightResult, type PreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { serverCallsSince } from '../preconditions/min-versions';
+} from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { noPreflight, noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { serverCallsSince } from '#domain/actions/preconditions/min-versions.ts';
 
 type ClientNudge = Extract<Command, { kind: 'clientNudge' }>;
 type ClientClose = Extract<Command, { kind: 'clientClose' }>;

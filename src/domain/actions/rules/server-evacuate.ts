@@ -1,5 +1,5 @@
-import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { domainOptions, natsCommand, natsRequest } from '#domain/base/shell.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   allServersSupport,
   cliWithFallback,
@@ -7,16 +7,16 @@ import {
   isTooOld,
   type Action,
   type PermitContext,
-} from '../commands/action';
-import type { Command, Plan } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { evacuationClusterOf } from '../evacuation/evacuation';
-import { alarmIn } from '../evacuation/next-step';
-import { evacuation } from '../evacuation/plan';
-import { CopyRisks, moveOfOne } from '../preconditions/copy-risk';
-import { isChanging, leaderOf, peersOf } from '../preconditions/group';
-import { evacuateSince } from '../preconditions/min-versions';
-import { damageRefusal } from '../preconditions/successor';
+} from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import { alarmIn } from '#domain/actions/evacuation/next-step.ts';
+import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { CopyRisks, moveOfOne } from '#domain/actions/preconditions/copy-risk.ts';
+import { isChanging, leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
+import { evacuateSince } from '#domain/actions/preconditions/min-versions.ts';
+import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
 
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
 

@@ -1,9 +1,9 @@
-import { compare } from '../../base/count';
-import type { DomainName } from '../../base/ids';
-import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import { peerIdOf } from '../../cluster/raft/peer-id';
-import type { LostStream } from '../commands/command';
-import { replacementCandidates } from './stream-replicas';
+import { compare } from '#domain/base/count.ts';
+import type { DomainName } from '#domain/base/ids.ts';
+import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import type { LostStream } from '#domain/actions/commands/command.ts';
+import { replacementCandidates } from './stream-replicas.ts';
 
 /** A peer's name, id or both, as far as they are known. */
 export type PeerIdentity = Pick<MetaPeer, 'server' | 'peer'>;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, peerOf, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { TestTopology } from '../../../testing/topology';
-import { accountId, domainName, peerId, serverName, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { AcceptedLoss, Command } from '../commands/command';
-import { changesPeers, planCommand, verdictOf } from './actions';
+import { aCluster, at, live, peerOf, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { accountId, domainName, peerId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { AcceptedLoss, Command } from '#domain/actions/commands/command.ts';
+import { changesPeers, planCommand, verdictOf } from './actions.ts';
 
 const hub = domainName('');
 const nothing: AcceptedLoss = { streams: 0, accounts: ['APP'] };

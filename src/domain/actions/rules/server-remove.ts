@@ -1,9 +1,9 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import { natsCommand } from '../../base/shell';
-import type { ClusterModel, MetaGroup, MetaPeer } from '../../cluster/model/cluster-model';
-import { isNotResponding } from '../../cluster/model/presence';
-import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
-import { commonRefusal, isTooOld, type Action, type PermitContext } from '../commands/action';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import { natsCommand } from '#domain/base/shell.ts';
+import type { ClusterModel, MetaGroup, MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isSeenByLeader } from '#domain/cluster/model/seen-by-leader.ts';
+import { commonRefusal, isTooOld, type Action, type PermitContext } from '#domain/actions/commands/action.ts';
 import {
   unloadedAccountsMarker,
   type Command,
@@ -11,11 +11,11 @@ import {
   type GroupSize,
   type PeerTarget,
   type Plan,
-} from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { isChanging } from '../preconditions/group';
-import { involves, serverLoss, type PeerIdentity } from './server-loss';
-import { mayHoldUnloaded } from './unloaded-accounts';
+} from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { isChanging } from '#domain/actions/preconditions/group.ts';
+import { involves, serverLoss, type PeerIdentity } from './server-loss.ts';
+import { mayHoldUnloaded } from './unloaded-accounts.ts';
 
 type ServerRemove = Extract<Command, { kind: 'serverRemove' }>;
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../base/ids';
-import type { ConfigComparison } from '../../config/schema/compare-config';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { AssetCommand } from '../commands/asset-commands';
-import { nameInConfig } from '../commands/config-name';
-import type { PreflightResult } from '../commands/preflight';
-import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ConfigComparison } from '#domain/config/schema/compare-config.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { AssetCommand } from '#domain/actions/commands/asset-commands.ts';
+import { nameInConfig } from '#domain/actions/commands/config-name.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const account = accountId('APP');
 const domain = domainName('');

@@ -1,28 +1,28 @@
-import { streamKey, streamName, type StreamKey } from '../../base/ids';
-import { isSystemMade } from '../../base/system-streams';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { consumersOf } from '../../cluster/model/stream-consumers';
-import type { ConfigComparison } from '../../config/schema/compare-config';
+import { streamKey, streamName, type StreamKey } from '#domain/base/ids.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import type { ConfigComparison } from '#domain/config/schema/compare-config.ts';
 import {
   allServersSupport,
   commonRefusal,
   type Action,
   type PermitContext,
   type Verification,
-} from '../commands/action';
-import type { Command, Effect } from '../commands/command';
-import { nameInConfig } from '../commands/config-name';
-import { noPreflightResult, type PreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { editing, withCopyRisk } from '../preconditions/copy-risk';
-import { basisOf, isChanging, isCopied, peersOf } from '../preconditions/group';
-import { damageRefusal } from '../preconditions/successor';
-import { withOverLimit } from '../preconditions/thinning';
-import { administrationRefusal } from './administration';
-import { assetPlan, configRefusal, type AssetParts } from './asset';
-import { forwardsToServers } from './forwarding';
-import { consumersMigrateSince } from './lost-positions';
-import { replicasRefusal } from './stream-scale';
+} from '#domain/actions/commands/action.ts';
+import type { Command, Effect } from '#domain/actions/commands/command.ts';
+import { nameInConfig } from '#domain/actions/commands/config-name.ts';
+import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { editing, withCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { basisOf, isChanging, isCopied, peersOf } from '#domain/actions/preconditions/group.ts';
+import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
+import { withOverLimit } from '#domain/actions/preconditions/thinning.ts';
+import { administrationRefusal } from './administration.ts';
+import { assetPlan, configRefusal, type AssetParts } from './asset.ts';
+import { forwardsToServers } from './forwarding.ts';
+import { consumersMigrateSince } from './lost-positions.ts';
+import { replicasRefusal } from './stream-scale.ts';
 
 type StreamCreateCommand = Extract<Command, { kind: 'streamCreate' }>;
 type StreamUpdateCommand = Extract<Command, { kind: 'streamUpdate' }>;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { AssetCommand } from '../commands/asset-commands';
-import type { PreflightResult, StreamContent } from '../commands/preflight';
-import { planCommand, preflightOf, verdictOf } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { AssetCommand } from '#domain/actions/commands/asset-commands.ts';
+import type { PreflightResult, StreamContent } from '#domain/actions/commands/preflight.ts';
+import { planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const model = modelOf(

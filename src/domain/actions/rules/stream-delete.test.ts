@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { PreflightResult } from '../commands/preflight';
-import { changesPeers, isPlanStillValid, planCommand, preflightOf, verdictOf } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { changesPeers, isPlanStillValid, planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const command = {
   kind: 'streamDelete',

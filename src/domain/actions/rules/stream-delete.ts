@@ -1,12 +1,12 @@
-import { streamPlace } from '../../base/ids';
-import { natsCommand } from '../../base/shell';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { commonRefusal, type Action, type PermitContext } from '../commands/action';
-import type { Command, Effect } from '../commands/command';
-import { noPreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { basisOf } from '../preconditions/group';
-import { administrationRefusal } from './administration';
+import { streamPlace } from '#domain/base/ids.ts';
+import { natsCommand } from '#domain/base/shell.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { commonRefusal, type Action, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command, Effect } from '#domain/actions/commands/command.ts';
+import { noPreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { basisOf } from '#domain/actions/preconditions/group.ts';
+import { administrationRefusal } from './administration.ts';
 
 type StreamDelete = Extract<Command, { kind: 'streamDelete' }>;
 

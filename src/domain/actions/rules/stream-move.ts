@@ -1,21 +1,21 @@
-import type { ServerName } from '../../base/ids';
-import { natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
+import type { ServerName } from '#domain/base/ids.ts';
+import { natsCommand, natsRequest } from '#domain/base/shell.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
 import {
   allServersSupport,
   cliWithFallback,
   type Action,
   type PermitContext,
   type Verification,
-} from '../commands/action';
-import type { Command, Effect, Plan, TagChoice } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { moveOfOne, withCopyRisk } from '../preconditions/copy-risk';
-import { isChanging, verifyReplicas } from '../preconditions/group';
-import { evacuateSince, moveTagsSince } from '../preconditions/min-versions';
-import { damageRefusal } from '../preconditions/successor';
-import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './stream-replicas';
+} from '#domain/actions/commands/action.ts';
+import type { Command, Effect, Plan, TagChoice } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { moveOfOne, withCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { isChanging, verifyReplicas } from '#domain/actions/preconditions/group.ts';
+import { evacuateSince, moveTagsSince } from '#domain/actions/preconditions/min-versions.ts';
+import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
+import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './stream-replicas.ts';
 
 type Move = Extract<Command, { kind: 'streamMove' }>;
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { atAssetLimit } from '../../../testing/placement';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Command } from '../commands/command';
-import { changesPeers, isPlanStillValid, planCommand, verdictOf } from './actions';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { atAssetLimit } from '#testing/placement.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { changesPeers, isPlanStillValid, planCommand, verdictOf } from './actions.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const remove = (name: string) => ({ kind: 'streamPeerRemove', stream, server: serverName(name) }) as const;

@@ -1,21 +1,35 @@
-import { compare, type Count } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import { natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isMetaHidden } from '../../cluster/model/hidden-meta';
-import { isInService, isNotResponding } from '../../cluster/model/presence';
-import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
-import { constraintsOf, placementContext } from '../../cluster/placement/constraints';
-import { candidatesFor } from '../../cluster/placement/explain';
-import { placementRow } from '../../cluster/placement/row';
-import { quorumOf } from '../../cluster/raft/quorum';
-import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
-import type { Command, Effect, Plan } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
-import { basisOf, groupRefusal, isChanging, isInSync, leaderOf, peersOf, verifyReplicas } from '../preconditions/group';
-import { evacuateSince } from '../preconditions/min-versions';
-import { damageRefusal } from '../preconditions/successor';
-import { administrationRefusal } from './administration';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { natsCommand, natsRequest } from '#domain/base/shell.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isMetaHidden } from '#domain/cluster/model/hidden-meta.ts';
+import { isInService, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isSeenByLeader } from '#domain/cluster/model/seen-by-leader.ts';
+import { constraintsOf, placementContext } from '#domain/cluster/placement/constraints.ts';
+import { candidatesFor } from '#domain/cluster/placement/explain.ts';
+import { placementRow } from '#domain/cluster/placement/row.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import {
+  allServersSupport,
+  cliWithFallback,
+  commonRefusal,
+  type Action,
+  type PermitContext,
+} from '#domain/actions/commands/action.ts';
+import type { Command, Effect, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import {
+  basisOf,
+  groupRefusal,
+  isChanging,
+  isInSync,
+  leaderOf,
+  peersOf,
+  verifyReplicas,
+} from '#domain/actions/preconditions/group.ts';
+import { evacuateSince } from '#domain/actions/preconditions/min-versions.ts';
+import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
+import { administrationRefusal } from './administration.ts';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
 type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;

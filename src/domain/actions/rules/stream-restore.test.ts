@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import type { ConfigComparison } from '../../config/schema/compare-config';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Command } from '../commands/command';
-import type { PreflightResult, StreamContent } from '../commands/preflight';
-import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ConfigComparison } from '#domain/config/schema/compare-config.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { PreflightResult, StreamContent } from '#domain/actions/commands/preflight.ts';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const account = accountId('APP');
 const domain = domainName('');

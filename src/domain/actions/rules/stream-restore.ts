@@ -1,23 +1,28 @@
-import { isRecord } from '../../../lib/is-record';
-import { add, approximate, compare, subtract } from '../../base/count';
-import type { Removal } from '../../base/removal';
-import { natsCommand } from '../../base/shell';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { isAtLeast } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { asRemoval, between } from '../../config/removal/stored-messages';
-import { readRequestedConfig, type ConfigComparison } from '../../config/schema/compare-config';
-import { millisecond } from '../../config/schema/duration';
-import { parseJsonText } from '../../config/schema/json-text';
-import { plain } from '../../config/schema/write';
-import { readStreamConfig } from '../../config/stream/wire';
-import { cliWithFallback, type Action, type PermitContext, type Verification } from '../commands/action';
-import type { Command, Plan } from '../commands/command';
-import { nameInConfig } from '../commands/config-name';
-import { containsAll } from '../commands/stream-totals';
-import { consumersFirstSince } from '../preconditions/min-versions';
-import { assetPlan } from './asset';
-import { comparisonIn, newStreamKey, newStreamParts, verifyConfig } from './stream-config';
+import { isRecord } from '#lib/is-record.ts';
+import { add, approximate, compare, subtract } from '#domain/base/count.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import { natsCommand } from '#domain/base/shell.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { asRemoval, between } from '#domain/config/removal/stored-messages.ts';
+import { readRequestedConfig, type ConfigComparison } from '#domain/config/schema/compare-config.ts';
+import { millisecond } from '#domain/config/schema/duration.ts';
+import { parseJsonText } from '#domain/config/schema/json-text.ts';
+import { plain } from '#domain/config/schema/write.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import {
+  cliWithFallback,
+  type Action,
+  type PermitContext,
+  type Verification,
+} from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { nameInConfig } from '#domain/actions/commands/config-name.ts';
+import { containsAll } from '#domain/actions/commands/stream-totals.ts';
+import { consumersFirstSince } from '#domain/actions/preconditions/min-versions.ts';
+import { assetPlan } from './asset.ts';
+import { comparisonIn, newStreamKey, newStreamParts, verifyConfig } from './stream-config.ts';
 
 type StreamRestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 

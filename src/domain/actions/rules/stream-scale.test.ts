@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { atAssetLimit } from '../../../testing/placement';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { PreflightResult } from '../commands/preflight';
-import { isUnderReplicated } from '../preconditions/group';
-import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { atAssetLimit } from '#testing/placement.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { isUnderReplicated } from '#domain/actions/preconditions/group.ts';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const to = (replicas: number) => ({ kind: 'streamScale', stream, replicas }) as const;

@@ -1,16 +1,16 @@
-import { natsCommand } from '../../base/shell';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { constraintsOf, placementContext, tagOf } from '../../cluster/placement/constraints';
-import { maxStreamReplicas } from '../../cluster/raft/quorum';
-import type { Action, PermitContext, Verification } from '../commands/action';
-import type { Command, Effect, GroupSize, Plan } from '../commands/command';
-import { noPreflight, noPreflightResult } from '../commands/preflight';
-import type { RefusalReason } from '../commands/refusal';
-import { scaling, withCopyRisk } from '../preconditions/copy-risk';
-import { basisOf, damagedOn, isChanging, isCopied, isInSync, peersOf } from '../preconditions/group';
-import { damageRefusal } from '../preconditions/successor';
-import { changeRefusal, replacementCandidates } from './stream-replicas';
-import { tierRefusal } from './tier';
+import { natsCommand } from '#domain/base/shell.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { constraintsOf, placementContext, tagOf } from '#domain/cluster/placement/constraints.ts';
+import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
+import type { Action, PermitContext, Verification } from '#domain/actions/commands/action.ts';
+import type { Command, Effect, GroupSize, Plan } from '#domain/actions/commands/command.ts';
+import { noPreflight, noPreflightResult } from '#domain/actions/commands/preflight.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { scaling, withCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { basisOf, damagedOn, isChanging, isCopied, isInSync, peersOf } from '#domain/actions/preconditions/group.ts';
+import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
+import { changeRefusal, replacementCandidates } from './stream-replicas.ts';
+import { tierRefusal } from './tier.ts';
 
 type Scale = Extract<Command, { kind: 'streamScale' }>;
 

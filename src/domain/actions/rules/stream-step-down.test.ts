@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Command } from '../commands/command';
-import { planCommand, verdictOf } from './actions';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { planCommand, verdictOf } from './actions.ts';
 
 const key = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const command = { kind: 'streamStepDown', stream: key, preferred: null } as const satisfies Command;

@@ -1,9 +1,15 @@
-import type { ServerName } from '../../base/ids';
-import { natsCommand } from '../../base/shell';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { allServersSupport, commonRefusal, stepDownBody, type Action, type PermitContext } from '../commands/action';
-import type { Command, Plan } from '../commands/command';
-import type { RefusalReason } from '../commands/refusal';
+import type { ServerName } from '#domain/base/ids.ts';
+import { natsCommand } from '#domain/base/shell.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import {
+  allServersSupport,
+  commonRefusal,
+  stepDownBody,
+  type Action,
+  type PermitContext,
+} from '#domain/actions/commands/action.ts';
+import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import {
   basisOf,
   groupRefusal,
@@ -11,9 +17,9 @@ import {
   stepDownRefusal,
   verifyStepDown,
   type ReplicatedAsset,
-} from '../preconditions/group';
-import { preferredSince } from '../preconditions/min-versions';
-import { leaderChangeOf, successionOf, successionRefusal } from '../preconditions/successor';
+} from '#domain/actions/preconditions/group.ts';
+import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
+import { leaderChangeOf, successionOf, successionRefusal } from '#domain/actions/preconditions/successor.ts';
 
 type StreamStepDown = Extract<Command, { kind: 'streamStepDown' }>;
 type ConsumerStepDown = Extract<Command, { kind: 'consumerStepDown' }>;

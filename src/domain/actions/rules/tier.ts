@@ -1,13 +1,13 @@
-import { lowestVersion } from '../../base/version';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import { readRequestedConfig } from '../../config/schema/compare-config';
-import { limitsFor, type Limits } from '../../config/stream/context';
-import { existingStreams } from '../../config/stream/existing';
-import { StreamProblemCollector } from '../../config/stream/problem-collector';
-import { checkAccount } from '../../config/stream/rules-capacity';
-import { isRefused } from '../../config/stream/validate';
-import { readStreamConfig } from '../../config/stream/wire';
-import type { RefusalReason } from '../commands/refusal';
+import { lowestVersion } from '#domain/base/version.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { readRequestedConfig } from '#domain/config/schema/compare-config.ts';
+import { limitsFor, type Limits } from '#domain/config/stream/context.ts';
+import { existingStreams } from '#domain/config/stream/existing.ts';
+import { StreamProblemCollector } from '#domain/config/stream/problem-collector.ts';
+import { checkAccount } from '#domain/config/stream/rules-capacity.ts';
+import { isRefused } from '#domain/config/stream/validate.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 
 /**
  * An account with tiers has limits of its own for each replica count, so scaling moves a stream to another tier.

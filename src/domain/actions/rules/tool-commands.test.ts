@@ -1,9 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { hostileNames } from '../../../testing/asset-config/hostile-texts';
-import { natsCliCommand, parseCliArguments, shellArguments } from '../../../testing/cli-commands';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { Command } from '../commands/command';
+import { hostileNames } from '#testing/asset-config/hostile-texts.ts';
+import { natsCliCommand, parseCliArguments, shellArguments } from '#testing/cli-commands.ts';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
 
 const domain = domainName('');
 

@@ -1,7 +1,7 @@
-import type { AccountModel, StreamModel } from '../../cluster/model/cluster-model';
-import type { JszTotals } from '../../replies/jsz';
-import { isPublicKey } from '../../session/access/account-route';
-import { isOn, type PeerIdentity } from './server-loss';
+import type { AccountModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
+import { isPublicKey } from '#domain/session/access/account-route.ts';
+import { isOn, type PeerIdentity } from './server-loss.ts';
 
 /**
  * Whether a server may hold streams of accounts that no server lists. In operator mode a server loads an account when

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
-import { leaderOf } from '../preconditions/group';
-import { planSpread, type SpreadPlan } from './spread';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { evacuationClusterOf, type EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { leaderOf } from '#domain/actions/preconditions/group.ts';
+import { planSpread, type SpreadPlan } from './spread.ts';
 
 const old = ['n1', 'n2', 'n3'];
 const four = aCluster().withServers(...old, 'n4');

@@ -1,12 +1,12 @@
-import { approximate } from '../../base/count';
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
-import type { EvacuationCluster } from '../evacuation/evacuation';
-import { isFullyReplicated } from '../evacuation/plan';
-import { ReplicaPlacer } from '../evacuation/replica-placer';
-import { CopyRisks, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
-import { leaderOf, peersOf } from '../preconditions/group';
+import { approximate } from '#domain/base/count.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
+import { isFullyReplicated } from '#domain/actions/evacuation/plan.ts';
+import { ReplicaPlacer } from '#domain/actions/evacuation/replica-placer.ts';
+import { CopyRisks, moveOfOne, type StreamAtRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
 
 export interface ReplicaMove {
   readonly stream: StreamModel;

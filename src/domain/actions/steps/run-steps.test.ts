@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { err, ok } from '../../../lib/result';
-import { accountId, domainName, serverName, streamKey, streamName, type ServerName } from '../../base/ids';
-import { localMs } from '../../base/time';
-import type { Command, Outcome, Plan } from '../commands/command';
-import { runSteps, type SequencePort, type SequenceStepState, type StopReason } from './run-steps';
+import { err, ok } from '#lib/result.ts';
+import { accountId, domainName, serverName, streamKey, streamName, type ServerName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { runSteps, type SequencePort, type SequenceStepState, type StopReason } from './run-steps.ts';
 
 const n1 = serverName('n1');
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null } as const;

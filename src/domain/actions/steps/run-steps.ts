@@ -1,10 +1,10 @@
-import type { Result } from '../../../lib/result';
-import type { ServerName } from '../../base/ids';
-import { removesUnconfirmed } from '../../base/removal';
-import type { OpError } from '../../session/access/errors';
-import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '../commands/command';
-import { isTransientRefusal, type RefusalReason } from '../commands/refusal';
-import { sameBasis } from '../preconditions/group';
+import type { Result } from '#lib/result.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { removesUnconfirmed } from '#domain/base/removal.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { sameBasis } from '#domain/actions/preconditions/group.ts';
 
 /** One command in a sequence. */
 export interface SequenceStep {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, serverName } from '../../base/ids';
-import { localMs } from '../../base/time';
-import type { ServerInfo } from '../../replies/server';
-import { assembleAccountUsage } from './account-usage';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import { assembleAccountUsage } from './account-usage.ts';
 
 const id = accountId('APP');
 const limits = { maxStorage: 100, maxMemory: 0 };

@@ -1,7 +1,7 @@
-import { add, compare, count, type Count, type Limit } from '../../base/count';
-import { defaultAccount, type AccountId, type DomainName, type ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import { isAtLeast, type Version } from '../../base/version';
+import { add, compare, count, type Count, type Limit } from '#domain/base/count.ts';
+import { defaultAccount, type AccountId, type DomainName, type ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
 import type {
   AccountClaims,
   AccountJetStream,
@@ -10,9 +10,9 @@ import type {
   PerAccountReply,
   TierInfo,
   TierLimits,
-} from '../../replies/accounts';
-import type { AccountUsage, JetStreamUsage, Quota } from '../model/account-usage';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
+} from '#domain/replies/accounts.ts';
+import type { AccountUsage, JetStreamUsage, Quota } from '#domain/cluster/model/account-usage.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 export interface AccountReports {
   readonly model: Pick<ClusterModel, 'accounts' | 'servers' | 'streams'>;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { accountId, streamName } from '../../base/ids';
-import type { AccountAccess, Observation } from '../../replies/observation';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { accountId, streamName } from '#domain/base/ids.ts';
+import type { AccountAccess, Observation } from '#domain/replies/observation.ts';
 
 const app = accountId('APP');
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);

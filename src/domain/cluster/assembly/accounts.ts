@@ -1,12 +1,12 @@
-import { keepMapIdentity } from '../../base/equality';
-import type { AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { AccountFacts } from '../facts/facts';
-import type { AccountModel } from '../model/cluster-model';
-import { isNotResponding } from '../model/presence';
-import { isAccountLoading } from './load-progress';
-import type { AssemblyContext } from './server-snapshots';
-import type { StreamBlock } from './streams';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { AccountFacts } from '#domain/cluster/facts/facts.ts';
+import type { AccountModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isAccountLoading } from './load-progress.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
+import type { StreamBlock } from './streams.ts';
 
 /** All accounts named by a server, the inventory or an access probe. */
 export function assembleAccounts(

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live } from '../../../testing/builders';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { emptyFacts, type ClusterFacts } from '../facts/facts';
-import { observe } from '../facts/observe';
-import { emptyInventory } from '../inventory/inventory';
-import type { ClusterModel } from '../model/cluster-model';
-import { assemble } from './assemble';
+import { aCluster, at, live } from '#testing/builders.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { emptyFacts, type ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { assemble } from './assemble.ts';
 
 const fold = (observations: readonly Observation[], facts: ClusterFacts = emptyFacts()) =>
   observations.reduce(observe, facts);

@@ -1,30 +1,37 @@
-import { keepIdentity, keepMapIdentity } from '../../base/equality';
-import type { DomainName, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { ApiFacts } from '../facts/api-facts';
-import { lastSeenAt, type ClusterFacts } from '../facts/facts';
-import { blockKey, holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
-import { noAssessment, type Assessment } from '../model/assessment';
-import type { ClusterModel, MetaGroup } from '../model/cluster-model';
-import { tallyOf } from '../model/tally';
-import { assembleAccounts } from './accounts';
-import { assessStreams } from './assessed-streams';
-import { concerningAccount } from './concerning-account';
-import { assembleConsumers, withConsumerChanges } from './consumers';
-import type { MembershipView } from './forget';
-import { peersOfHiddenGroups } from './hidden-peers';
-import { listedBlock, listingOf } from './listed/block';
-import { withListedServers } from './listed/servers';
-import { loadProgressOf } from './load-progress';
-import { assembleMeta, hasUnnamedPeer, latestLeaderRecord, metaPeerNames, metaRecords, type MetaRecord } from './meta';
-import { seenByMetaLeaders, seenOverRoutes } from './partitioned';
-import { peerNamesOf, type PeerNames } from './peer-names';
-import { assembleRounds } from './rounds';
-import { snapshotServers, withMetaPeers, type AssemblyContext } from './server-snapshots';
-import { assembleServers } from './servers';
-import { assembleBlocks, streamsOf, type StreamBlock } from './streams';
-import { summarise } from './summarise';
-import { withUnreadPorts } from './unread-ports';
+import { keepIdentity, keepMapIdentity } from '#domain/base/equality.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ApiFacts } from '#domain/cluster/facts/api-facts.ts';
+import { lastSeenAt, type ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import { blockKey, holdersIn, type BlockKey, type Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { noAssessment, type Assessment } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { tallyOf } from '#domain/cluster/model/tally.ts';
+import { assembleAccounts } from './accounts.ts';
+import { assessStreams } from './assessed-streams.ts';
+import { concerningAccount } from './concerning-account.ts';
+import { assembleConsumers, withConsumerChanges } from './consumers.ts';
+import type { MembershipView } from './forget.ts';
+import { peersOfHiddenGroups } from './hidden-peers.ts';
+import { listedBlock, listingOf } from './listed/block.ts';
+import { withListedServers } from './listed/servers.ts';
+import { loadProgressOf } from './load-progress.ts';
+import {
+  assembleMeta,
+  hasUnnamedPeer,
+  latestLeaderRecord,
+  metaPeerNames,
+  metaRecords,
+  type MetaRecord,
+} from './meta.ts';
+import { seenByMetaLeaders, seenOverRoutes } from './partitioned.ts';
+import { peerNamesOf, type PeerNames } from './peer-names.ts';
+import { assembleRounds } from './rounds.ts';
+import { snapshotServers, withMetaPeers, type AssemblyContext } from './server-snapshots.ts';
+import { assembleServers } from './servers.ts';
+import { assembleBlocks, streamsOf, type StreamBlock } from './streams.ts';
+import { summarise } from './summarise.ts';
+import { withUnreadPorts } from './unread-ports.ts';
 
 /** The streams of each assembled model as the servers report them, without the assessment. A plain copy of a model has none. */
 const reportedIn = new WeakMap<ClusterModel, Pick<Assembled, 'blocks'> & Pick<ClusterModel, 'streams'>>();

@@ -1,8 +1,8 @@
-import { keepIdentity } from '../../base/equality';
-import type { Assessment } from '../model/assessment';
-import type { ReplicaModel, StreamModel } from '../model/cluster-model';
-import { conditionMark, conditionOf } from '../model/health';
-import { withSpareVotes } from './damaged-replicas';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { Assessment } from '#domain/cluster/model/assessment.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionMark, conditionOf } from '#domain/cluster/model/health.ts';
+import { withSpareVotes } from './damaged-replicas.ts';
 
 /** The last result for each row, so that an assessed row keeps its identity for as long as the plain one does. */
 const assessed = new WeakMap<StreamModel, StreamModel>();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { accountId, streamName } from '../../base/ids';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { accountId, streamName } from '#domain/base/ids.ts';
 
 const others = aCluster().withServers('n1', 'n2', 'n3').withStream('STAYS', ['n1', 'n2', 'n3'], { config: true });
 const both = others.withStream('S', ['n1', 'n2', 'n3'], { config: true });

@@ -3,12 +3,12 @@
  * of neither. A poll in between shows a group that lacks a leader or its quorum. That is no fault, so the first sight of it
  * does not count, and the account is polled again at once.
  */
-import type { DurationMs } from '../../base/time';
-import { latestResponses } from '../facts/listing';
-import type { StreamModel } from '../model/cluster-model';
-import { isInService } from '../model/presence';
-import type { AssemblyContext } from './server-snapshots';
-import type { StreamRecord } from './stream-record';
+import type { DurationMs } from '#domain/base/time.ts';
+import { latestResponses } from '#domain/cluster/facts/listing.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
+import type { StreamRecord } from './stream-record.ts';
 
 /** A new group has elected its leader and reported its peers within this time (ms). */
 export const timeToForm: DurationMs = 5000;

@@ -1,7 +1,7 @@
-import type { ClusterModel, MetaGroup } from '../model/cluster-model';
-import { isOutOfService } from '../model/presence';
-import type { ApiListing } from '../model/summary';
-import { unusedServers } from '../model/unused-servers';
+import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { isOutOfService } from '#domain/cluster/model/presence.ts';
+import type { ApiListing } from '#domain/cluster/model/summary.ts';
+import { unusedServers } from '#domain/cluster/model/unused-servers.ts';
 
 type Parts = Pick<ClusterModel, 'servers' | 'metas'>;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, aConsumer, at, streamState } from '../../../testing/builders';
-import { modelOf, Replay, streamIn } from '../../../testing/replay';
-import type { JszReply } from '../../replies/jsz';
-import type { Observation } from '../../replies/observation';
+import { aCluster, aConsumer, at, streamState } from '#testing/builders.ts';
+import { modelOf, Replay, streamIn } from '#testing/replay.ts';
+import type { JszReply } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
 
 const peers = ['n1', 'n2', 'n3'];
 const three = aCluster()

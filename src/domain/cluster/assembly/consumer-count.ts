@@ -1,8 +1,8 @@
-import { sameItems } from '../../base/equality';
-import type { ConsumerName } from '../../base/ids';
-import type { ConsumerCount, ReplicaModel } from '../model/cluster-model';
-import { fewConsumers } from '../model/stream-consumers';
-import { consumersIn, type StreamRecord } from './stream-record';
+import { sameItems } from '#domain/base/equality.ts';
+import type { ConsumerName } from '#domain/base/ids.ts';
+import type { ConsumerCount, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { fewConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import { consumersIn, type StreamRecord } from './stream-record.ts';
 
 /**
  * Counts a stream's consumers. Placement replies give a count per replica but no names: a fully replicated consumer is

@@ -1,16 +1,16 @@
-import type { ServerName } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
-import type { PeerFacts } from '../../replies/raft';
-import type { ConsumerModel, HealthMark, ReplicaModel, StreamModel } from '../model/cluster-model';
-import type { DeliveryStatus } from '../model/delivery';
-import { contactOf, logFollowerMark } from '../model/marks';
-import { withoutLameDucks } from '../model/presence';
-import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
-import { quorumOf, type Quorum } from '../raft/quorum';
-import { lastingLogStatus, logStatus, plainStatus, type LogStatus } from '../raft/replica-status';
-import { withNames } from './peer-names';
-import { groupPeersOf, rowOf, type GroupPeers } from './peers';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ReportedConsumer, ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import type { ConsumerModel, HealthMark, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { DeliveryStatus } from '#domain/cluster/model/delivery.ts';
+import { contactOf, logFollowerMark } from '#domain/cluster/model/marks.ts';
+import { withoutLameDucks } from '#domain/cluster/model/presence.ts';
+import { leadershipOf, strongestClaim, type Leadership } from '#domain/cluster/raft/leadership.ts';
+import { quorumOf, type Quorum } from '#domain/cluster/raft/quorum.ts';
+import { lastingLogStatus, logStatus, plainStatus, type LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import { withNames } from './peer-names.ts';
+import { groupPeersOf, rowOf, type GroupPeers } from './peers.ts';
 import {
   allowForPartition,
   hasPartitionedPeer,
@@ -19,8 +19,8 @@ import {
   presenceIn,
   type AssemblyContext,
   type ServerSnapshot,
-} from './server-snapshots';
-import { claimsLeadership } from './stream-record';
+} from './server-snapshots.ts';
+import { claimsLeadership } from './stream-record.ts';
 
 /** A consumer as last reported by one server with a replica. */
 export interface ConsumerRecord {

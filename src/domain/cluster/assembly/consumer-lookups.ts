@@ -1,13 +1,13 @@
-import { sameItems } from '../../base/equality';
-import type { ReportedConsumer } from '../../replies/jsz';
-import type { ListedAsset } from '../facts/api-facts';
-import type { StreamLookups } from '../facts/lookups';
-import { clearlyLater } from '../facts/stamp';
-import type { ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '../model/cluster-model';
-import { listedConsumerRow, listedSource } from './listed/consumers';
-import type { AssemblyContext } from './server-snapshots';
-import { consumersIn } from './stream-record';
-import type { StreamBlock } from './streams';
+import { sameItems } from '#domain/base/equality.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import type { ListedAsset } from '#domain/cluster/facts/api-facts.ts';
+import type { StreamLookups } from '#domain/cluster/facts/lookups.ts';
+import { clearlyLater } from '#domain/cluster/facts/stamp.ts';
+import type { ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { listedConsumerRow, listedSource } from './listed/consumers.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
+import { consumersIn } from './stream-record.ts';
+import type { StreamBlock } from './streams.ts';
 
 interface LookupInput {
   readonly polled: ConsumerSet;

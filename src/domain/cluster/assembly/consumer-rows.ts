@@ -1,19 +1,25 @@
-import { sameItems } from '../../base/equality';
-import { consumerKey, type ConsumerName } from '../../base/ids';
-import type { ReportedConsumerConfig } from '../../replies/jsz';
-import type { ConsumerModel, ConsumerSet, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
-import { deliveryOf } from '../model/delivery';
-import { isInService } from '../model/presence';
+import { sameItems } from '#domain/base/equality.ts';
+import { consumerKey, type ConsumerName } from '#domain/base/ids.ts';
+import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import type {
+  ConsumerModel,
+  ConsumerSet,
+  RaftGroup,
+  ReplicaModel,
+  StreamModel,
+} from '#domain/cluster/model/cluster-model.ts';
+import { deliveryOf } from '#domain/cluster/model/delivery.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
 import {
   consumerGroup,
   consumerMark,
   consumerReplicaCount,
   type ConsumerGroup,
   type ConsumerRecord,
-} from './consumer-group';
-import { sameConsumer } from './same-row';
-import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
-import { consumersIn, reportingRecord, type StreamRecord } from './stream-record';
+} from './consumer-group.ts';
+import { sameConsumer } from './same-row.ts';
+import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots.ts';
+import { consumersIn, reportingRecord, type StreamRecord } from './stream-record.ts';
 
 /** A stream's consumers, from the reports of its replicas. */
 export function consumerRows(

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, aConsumer, at, noiseRow, peerRow } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import type { ReportedConsumer } from '../../replies/jsz';
-import type { Observation } from '../../replies/observation';
+import { aCluster, aConsumer, at, noiseRow, peerRow } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const peers = ['n1', 'n2', 'n3'];

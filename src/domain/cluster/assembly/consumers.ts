@@ -1,13 +1,13 @@
-import type { StreamKey } from '../../base/ids';
-import type { BlockKey } from '../inventory/inventory';
-import type { ClusterModel, ConsumerSet, StreamModel } from '../model/cluster-model';
-import { ConsumerIndex } from '../model/consumer-index';
-import { noConsumers } from '../model/stream-consumers';
-import { withLookups } from './consumer-lookups';
-import { consumerRows, consumerRowsAfterPresence } from './consumer-rows';
-import type { AssemblyContext } from './server-snapshots';
-import { consumersIn, type StreamRecord } from './stream-record';
-import { samePresence, type StreamBlock } from './streams';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { BlockKey } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel, ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { ConsumerIndex } from '#domain/cluster/model/consumer-index.ts';
+import { noConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import { withLookups } from './consumer-lookups.ts';
+import { consumerRows, consumerRowsAfterPresence } from './consumer-rows.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
+import { consumersIn, type StreamRecord } from './stream-record.ts';
+import { samePresence, type StreamBlock } from './streams.ts';
 
 type ModelConsumers = Pick<ClusterModel, 'consumers' | 'consumersByStream'>;
 type Blocks = ReadonlyMap<BlockKey, StreamBlock>;

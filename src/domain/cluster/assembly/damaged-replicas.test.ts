@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, type StreamSpec } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { StreamState } from '../../replies/jsz';
+import { aCluster, type StreamSpec } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
 
 const three = aCluster()
   .withServers('n1', 'n2', 'n3')

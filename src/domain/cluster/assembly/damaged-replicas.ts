@@ -3,16 +3,16 @@
  * poll do not prove that, because limits, acks and purges reach the replicas at different moments. So a shortfall counts at
  * once only after a restart, or in a first report if no removal explains it, and otherwise when a later report confirms it.
  */
-import { approximate, compare, max, subtract, type Count } from '../../base/count';
-import type { LocalMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
-import type { ReplicaModel, StreamModel } from '../model/cluster-model';
-import { realSettingsOf } from '../model/real-settings';
-import { spareVotes } from '../model/usable-votes';
-import { streamVote } from '../model/votes';
-import { maxReplySpread } from '../raft/replica-status';
-import { isEmptyReplica } from '../raft/store-status';
-import type { StreamRecord } from './stream-record';
+import { approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
+import { spareVotes } from '#domain/cluster/model/usable-votes.ts';
+import { streamVote } from '#domain/cluster/model/votes.ts';
+import { maxReplySpread } from '#domain/cluster/raft/replica-status.ts';
+import { isEmptyReplica } from '#domain/cluster/raft/store-status.ts';
+import type { StreamRecord } from './stream-record.ts';
 
 type Reported = ReplicaModel & { readonly state: StreamState; readonly asOf: LocalMs };
 type Damage = Pick<ReplicaModel, 'isDamaged' | 'shortfall'>;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live } from '../../../testing/builders';
-import { fold } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { isDeleted, isForgotten, startupGracePeriod, type ForgetCandidate, type MembershipView } from './forget';
-import { snapshotServers } from './server-snapshots';
+import { aCluster, at, live } from '#testing/builders.ts';
+import { fold } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { isDeleted, isForgotten, startupGracePeriod, type ForgetCandidate, type MembershipView } from './forget.ts';
+import { snapshotServers } from './server-snapshots.ts';
 
 const app = accountId('APP');
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1']);

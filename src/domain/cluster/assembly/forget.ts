@@ -1,8 +1,8 @@
-import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import { upSinceOf } from '../facts/facts';
-import { latestResponses } from '../facts/listing';
-import type { AssemblyContext } from './server-snapshots';
+import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import { upSinceOf } from '#domain/cluster/facts/facts.ts';
+import { latestResponses } from '#domain/cluster/facts/listing.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
 
 /**
  * A starting server lists its streams late (measured: 3.8 s for 3,300). Until this has passed, a stream's absence means

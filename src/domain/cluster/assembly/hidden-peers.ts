@@ -1,6 +1,6 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import type { StreamListing } from '../facts/listing';
-import type { AssemblyContext } from './server-snapshots';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { StreamListing } from '#domain/cluster/facts/listing.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
 
 /** Only a cache. */
 const peersIn = new WeakMap<StreamListing, ReadonlySet<ServerName>>();

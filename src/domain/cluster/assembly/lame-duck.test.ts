@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { decisionOn, rollingRestart } from '../../../testing/maintenance';
-import { Replay } from '../../../testing/replay';
-import { evacuationClusterOf } from '../../actions/evacuation/evacuation';
-import { successionOf } from '../../actions/preconditions/successor';
-import { domainName, serverName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import { constraintsOf, obstacles, placementContext } from '../placement/constraints';
+import { aCluster, at } from '#testing/builders.ts';
+import { decisionOn, rollingRestart } from '#testing/maintenance.ts';
+import { Replay } from '#testing/replay.ts';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import { successionOf } from '#domain/actions/preconditions/successor.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { constraintsOf, obstacles, placementContext } from '#domain/cluster/placement/constraints.ts';
 
 const hub = domainName('');
 const three = aCluster()

@@ -1,7 +1,7 @@
-import type { AccountId } from '../../base/ids';
-import { currentListing } from '../facts/listing';
-import type { LoadProgress } from '../model/summary';
-import type { AssemblyContext } from './server-snapshots';
+import type { AccountId } from '#domain/base/ids.ts';
+import { currentListing } from '#domain/cluster/facts/listing.ts';
+import type { LoadProgress } from '#domain/cluster/model/summary.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
 
 /** Whether a responding server has this account but has not reported its streams yet. */
 export function isAccountLoading({ snapshots }: AssemblyContext, account: AccountId): boolean {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, peerOf, peerRow, type TestCluster } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { domainName, peerId } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import type { MetaFacts, PeerFacts } from '../../replies/raft';
-import type { ClusterModel } from '../model/cluster-model';
+import { aCluster, at, live, peerOf, peerRow, type TestCluster } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { domainName, peerId } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { MetaFacts, PeerFacts } from '#domain/replies/raft.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 
 const hub = domainName('');
 const three = aCluster().withServers('n1', 'n2', 'n3');

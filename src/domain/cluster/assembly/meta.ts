@@ -1,14 +1,14 @@
-import { keepIdentity } from '../../base/equality';
-import type { DomainName, PeerId, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { MetaFacts, PeerFacts } from '../../replies/raft';
-import type { HealthMark, MetaGroup, MetaPeer } from '../model/cluster-model';
-import { contactOf, logFollowerMark } from '../model/marks';
-import { isInLameDuck, withoutLameDucks } from '../model/presence';
-import { leadershipOf, strongestClaim, type LeaderClaim } from '../raft/leadership';
-import { quorumOf, type Quorum } from '../raft/quorum';
-import { lastingLogStatus, logStatus } from '../raft/replica-status';
-import { nameOf, type PeerNames } from './peer-names';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { DomainName, PeerId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { MetaFacts, PeerFacts } from '#domain/replies/raft.ts';
+import type { HealthMark, MetaGroup, MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { contactOf, logFollowerMark } from '#domain/cluster/model/marks.ts';
+import { isInLameDuck, withoutLameDucks } from '#domain/cluster/model/presence.ts';
+import { leadershipOf, strongestClaim, type LeaderClaim } from '#domain/cluster/raft/leadership.ts';
+import { quorumOf, type Quorum } from '#domain/cluster/raft/quorum.ts';
+import { lastingLogStatus, logStatus } from '#domain/cluster/raft/replica-status.ts';
+import { nameOf, type PeerNames } from './peer-names.ts';
 import {
   allowForPartition,
   hasPartitionedPeer,
@@ -17,7 +17,7 @@ import {
   presenceIn,
   type AssemblyContext,
   type ServerSnapshot,
-} from './server-snapshots';
+} from './server-snapshots.ts';
 
 /** One server's report on its meta group. */
 export interface MetaRecord extends LeaderClaim {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { history } from '../../../testing/arbitrary';
-import { aCluster, at, live } from '../../../testing/builders';
-import { test } from '../../../testing/property';
-import { fold, Replay } from '../../../testing/replay';
-import { emptyFacts } from '../facts/facts';
-import { emptyInventory } from '../inventory/inventory';
-import { advanceModel, initialModelState } from './model-state';
+import { history } from '#testing/arbitrary.ts';
+import { aCluster, at, live } from '#testing/builders.ts';
+import { test } from '#testing/property.ts';
+import { fold, Replay } from '#testing/replay.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { advanceModel, initialModelState } from './model-state.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('L', ['n3']);
 

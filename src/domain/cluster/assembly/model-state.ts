@@ -1,10 +1,10 @@
-import type { LocalMs } from '../../base/time';
-import type { ClusterFacts } from '../facts/facts';
-import type { Inventory } from '../inventory/inventory';
-import { remember } from '../inventory/remember';
-import type { Assessment } from '../model/assessment';
-import type { ClusterModel } from '../model/cluster-model';
-import { assemble, blocksIn } from './assemble';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { remember } from '#domain/cluster/inventory/remember.ts';
+import type { Assessment } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { assemble, blocksIn } from './assemble.ts';
 
 /** The state carried from one assembly to the next. */
 export interface ModelState {

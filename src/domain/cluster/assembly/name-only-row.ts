@@ -1,8 +1,8 @@
-import type { AccountId, DomainName, StreamKey, StreamName } from '../../base/ids';
-import { localMs, type LocalMs } from '../../base/time';
-import { currentListing } from '../facts/listing';
-import type { StreamModel } from '../model/cluster-model';
-import { isLost, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
+import type { AccountId, DomainName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { currentListing } from '#domain/cluster/facts/listing.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLost, type AssemblyContext, type ServerSnapshot } from './server-snapshots.ts';
 
 export interface NameOnlyInput {
   readonly key: StreamKey;

@@ -1,4 +1,4 @@
-import type { ReportedStream } from '../../replies/jsz';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
 
 /**
  * Whether the server reports only the stream's name. A standalone server lists a stream that it does not run as an

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { unavailableStreams } from '../model/summary';
+import { aCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { unavailableStreams } from '#domain/cluster/model/summary.ts';
 
 const before = aCluster().withServers('n1', 'n2', 'n3');
 const after = before.withStream('NEW', ['n1', 'n2', 'n3'], { leader: null, created: before.info('n1', 1000).time });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { TestTopology } from '../../../testing/topology';
-import { domainName, serverName } from '../../base/ids';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
 
 const n2 = serverName('n2');
 const hub = domainName('');

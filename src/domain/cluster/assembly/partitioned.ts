@@ -1,10 +1,10 @@
-import { compare } from '../../base/count';
-import type { DomainName, ServerId, ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { RouteTraffic } from '../facts/link-reports';
-import type { MetaGroup } from '../model/cluster-model';
-import { isSeenByLeader } from '../model/seen-by-leader';
-import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
+import { compare } from '#domain/base/count.ts';
+import type { DomainName, ServerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { RouteTraffic } from '#domain/cluster/facts/link-reports.ts';
+import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { isSeenByLeader } from '#domain/cluster/model/seen-by-leader.ts';
+import type { AssemblyContext, ServerSnapshot } from './server-snapshots.ts';
 
 /** A server may have lived for one more liveness poll after Conclave last saw it (ms). */
 const margin: DurationMs = 2500;

@@ -1,6 +1,6 @@
-import type { PeerId, ServerName } from '../../base/ids';
-import type { GroupFacts, MetaFacts, PeerFacts } from '../../replies/raft';
-import { peerIdOf } from '../raft/peer-id';
+import type { PeerId, ServerName } from '#domain/base/ids.ts';
+import type { GroupFacts, MetaFacts, PeerFacts } from '#domain/replies/raft.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
 
 export type PeerNames = ReadonlyMap<PeerId, ServerName>;
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { at, peerOf, peerRow } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { accountId, domainName, serverName, streamName } from '../../base/ids';
-import type { PeerFacts } from '../../replies/raft';
-import type { RememberedStream } from '../inventory/inventory';
-import { groupPeersOf, rowOf, type GroupRecord } from './peers';
+import { at, peerOf, peerRow } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { accountId, domainName, serverName, streamName } from '#domain/base/ids.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import { groupPeersOf, rowOf, type GroupRecord } from './peers.ts';
 
 const record = (server: string, leader: string | null, rows: readonly PeerFacts[], responding = true): GroupRecord => ({
   server: serverName(server),

@@ -1,6 +1,6 @@
-import type { PeerId, ServerName } from '../../base/ids';
-import type { GroupFacts, PeerFacts } from '../../replies/raft';
-import type { RememberedStream } from '../inventory/inventory';
+import type { PeerId, ServerName } from '#domain/base/ids.ts';
+import type { GroupFacts, PeerFacts } from '#domain/replies/raft.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
 
 /** The peers of a Raft group. */
 export interface GroupPeers {

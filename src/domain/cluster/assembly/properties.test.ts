@@ -1,16 +1,16 @@
 import { describe, expect } from 'vitest';
-import { cluster, history } from '../../../testing/arbitrary';
-import { at, live } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { fold, modelOf, Replay } from '../../../testing/replay';
-import { serverName, type ServerName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { emptyInventory } from '../inventory/inventory';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { presenceClass } from '../model/presence';
-import { isStuck } from '../raft/leadership';
-import { quorumOf } from '../raft/quorum';
-import { assemble } from './assemble';
+import { cluster, history } from '#testing/arbitrary.ts';
+import { at, live } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { fold, modelOf, Replay } from '#testing/replay.ts';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { presenceClass } from '#domain/cluster/model/presence.ts';
+import { isStuck } from '#domain/cluster/raft/leadership.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import { assemble } from './assemble.ts';
 
 const shuffled = <T>(list: readonly T[]) => fc.shuffledSubarray([...list], { minLength: list.length });
 

@@ -1,16 +1,22 @@
-import type { AccountId, PeerId, ServerName } from '../../base/ids';
-import type { DurationMs, ServerMs } from '../../base/time';
-import type { PeerFacts } from '../../replies/raft';
-import { currentListing } from '../facts/listing';
-import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
-import { contactOf, followerMark } from '../model/marks';
-import { contactStatus, logStatus, plainStatus, type ContactStatus, type LogStatus } from '../raft/replica-status';
-import { isLate } from '../raft/same-poll';
-import { storePosition, type StorePosition } from '../raft/store-position';
-import { lastKnownStoreStatus, storeStatus, type StoreStatus } from '../raft/store-status';
-import { rowOf, type GroupPeers } from './peers';
-import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
-import type { StreamRecord } from './stream-record';
+import type { AccountId, PeerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import { currentListing } from '#domain/cluster/facts/listing.ts';
+import type { HealthMark, Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { contactOf, followerMark } from '#domain/cluster/model/marks.ts';
+import {
+  contactStatus,
+  logStatus,
+  plainStatus,
+  type ContactStatus,
+  type LogStatus,
+} from '#domain/cluster/raft/replica-status.ts';
+import { isLate } from '#domain/cluster/raft/same-poll.ts';
+import { storePosition, type StorePosition } from '#domain/cluster/raft/store-position.ts';
+import { lastKnownStoreStatus, storeStatus, type StoreStatus } from '#domain/cluster/raft/store-status.ts';
+import { rowOf, type GroupPeers } from './peers.ts';
+import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots.ts';
+import type { StreamRecord } from './stream-record.ts';
 
 /** One peer of a stream's group, before it becomes a {@link ReplicaModel}. */
 interface ReplicaPeer {

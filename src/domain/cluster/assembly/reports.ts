@@ -1,11 +1,11 @@
-import { oncePer } from '../../../lib/once-per';
-import type { LocalMs } from '../../base/time';
-import type { Stamp } from '../facts/stamp';
-import { blockKey } from '../inventory/inventory';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { blocksIn } from './assemble';
-import { listedStamp } from './listed/group';
-import { reportingRecord } from './stream-record';
+import { oncePer } from '#lib/once-per.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import { blockKey } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { blocksIn } from './assemble.ts';
+import { listedStamp } from './listed/group.ts';
+import { reportingRecord } from './stream-record.ts';
 
 /*
  * A row's `asOf` trails while the row does not change. A rate needs the exact time of the reply that last confirmed

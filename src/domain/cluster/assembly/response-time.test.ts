@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { modelOf } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
+import { aCluster } from '#testing/builders.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { modelOf } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
 
 const n1 = serverName('n1');
 

@@ -1,6 +1,6 @@
-import type { DurationMs } from '../../base/time';
-import type { PollRound } from '../../replies/observation';
-import type { ServerSnapshot } from './server-snapshots';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { PollRound } from '#domain/replies/observation.ts';
+import type { ServerSnapshot } from './server-snapshots.ts';
 
 /** The median over the latest liveness polls, so that one slow poll or a busy engine does not move the figure. */
 export function responseTimeOf({ name, responding }: ServerSnapshot, rounds: readonly PollRound[]): DurationMs | null {

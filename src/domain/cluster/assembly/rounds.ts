@@ -1,9 +1,9 @@
-import { keepMapIdentity } from '../../base/equality';
-import type { ServerName } from '../../base/ids';
-import type { RequestKind } from '../../replies/observation';
-import type { RoundModel } from '../model/cluster-model';
-import { isLate } from '../model/presence';
-import type { AssemblyContext } from './server-snapshots';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { RequestKind } from '#domain/replies/observation.ts';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLate } from '#domain/cluster/model/presence.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
 
 /**
  * The latest poll of each request, with the servers that did not respond. An interrupted poll is no evidence for or

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, peerRow, streamState, type TestCluster } from '../../../testing/builders';
-import { modelOf, Replay, streamIn } from '../../../testing/replay';
-import { peerId, serverName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import { sameState } from '../facts/same-state';
-import type { StreamModel } from '../model/cluster-model';
-import { asOfSlack, sameAsOf, sameReplicas, sameStream, slackFor } from './same-row';
+import { aCluster, at, live, peerRow, streamState, type TestCluster } from '#testing/builders.ts';
+import { modelOf, Replay, streamIn } from '#testing/replay.ts';
+import { peerId, serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { sameState } from '#domain/cluster/facts/same-state.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { asOfSlack, sameAsOf, sameReplicas, sameStream, slackFor } from './same-row.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
 const rowOf = (cluster: TestCluster): StreamModel => {

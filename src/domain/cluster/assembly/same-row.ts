@@ -1,10 +1,16 @@
-import { deepEqual } from '../../base/equality';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { sameState } from '../facts/same-state';
-import type { ConsumerModel, Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
-import { presenceClass } from '../model/presence';
-import type { ContactStatus, LogStatus } from '../raft/replica-status';
-import type { StoreStatus } from '../raft/store-status';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { sameState } from '#domain/cluster/facts/same-state.ts';
+import type {
+  ConsumerModel,
+  Presence,
+  RaftGroup,
+  ReplicaModel,
+  StreamModel,
+} from '#domain/cluster/model/cluster-model.ts';
+import { presenceClass } from '#domain/cluster/model/presence.ts';
+import type { ContactStatus, LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { StoreStatus } from '#domain/cluster/raft/store-status.ts';
 
 /** The bounds on how far (ms) a row's `asOf` may trail the latest reply while nothing else changes. */
 export const asOfSlack = { least: 10_000, most: 60_000 } as const;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, clockSkew, live, streamConfig } from '../../../testing/builders';
-import { modelOf, Replay, streamIn } from '../../../testing/replay';
-import { accountId, domainName, peerId, serverName, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { Observation } from '../../replies/observation';
+import { aCluster, at, clockSkew, live, streamConfig } from '#testing/builders.ts';
+import { modelOf, Replay, streamIn } from '#testing/replay.ts';
+import { accountId, domainName, peerId, serverName, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { Observation } from '#domain/replies/observation.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
 const hub = domainName('');

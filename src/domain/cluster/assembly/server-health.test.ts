@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const sick = (cluster: TestCluster, ms: number) => cluster.healthOf('n3', ms, { text: 'b' }, { text: 'a' });

@@ -1,7 +1,7 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { HealthError } from '../../replies/servers';
-import type { ServerHealth } from '../model/cluster-model';
-import type { ServerSnapshot } from './server-snapshots';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { HealthError } from '#domain/replies/servers.ts';
+import type { ServerHealth } from '#domain/cluster/model/cluster-model.ts';
+import type { ServerSnapshot } from './server-snapshots.ts';
 
 /** Servers are polled at least every 30 s, so an older report (ms) is stale. */
 const maxReportAge: DurationMs = 90_000;

@@ -1,11 +1,11 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { PollRound } from '../../replies/observation';
-import { domainOf, lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
-import type { PeerSighting } from '../facts/peer-sightings';
-import type { Stamp } from '../facts/stamp';
-import type { Presence } from '../model/cluster-model';
-import { peerReports } from '../model/lame-duck';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PollRound } from '#domain/replies/observation.ts';
+import { domainOf, lastSeenAt, type ClusterFacts, type ServerFacts } from '#domain/cluster/facts/facts.ts';
+import type { PeerSighting } from '#domain/cluster/facts/peer-sightings.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { Presence } from '#domain/cluster/model/cluster-model.ts';
+import { peerReports } from '#domain/cluster/model/lame-duck.ts';
 import {
   isNotResponding,
   isResponding,
@@ -13,10 +13,10 @@ import {
   presenceClass,
   presenceOf,
   usableRounds,
-} from '../model/presence';
-import { peerIdOf } from '../raft/peer-id';
-import type { Quorum } from '../raft/quorum';
-import type { PeerNames } from './peer-names';
+} from '#domain/cluster/model/presence.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import type { PeerNames } from './peer-names.ts';
 
 /** The state of one server during an assembly. */
 export interface ServerSnapshot {

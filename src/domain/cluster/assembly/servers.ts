@@ -1,16 +1,23 @@
-import { approximate, compare, subtract, type Count } from '../../base/count';
-import { keepIdentity } from '../../base/equality';
-import type { DomainName, ServerName } from '../../base/ids';
-import { upSinceOf, type Alarms, type ServerFacts } from '../facts/facts';
-import type { Assessment } from '../model/assessment';
-import type { HealthMark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/cluster-model';
-import { isUnhealthy } from '../model/health';
-import { isInLameDuck, isLate } from '../model/presence';
-import { isNearlyFull } from '../model/storage';
-import type { ServerTally, StreamTally } from '../model/tally';
-import { responseTimeOf } from './response-time';
-import { serverHealthOf } from './server-health';
-import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
+import { approximate, compare, subtract, type Count } from '#domain/base/count.ts';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import { upSinceOf, type Alarms, type ServerFacts } from '#domain/cluster/facts/facts.ts';
+import type { Assessment } from '#domain/cluster/model/assessment.ts';
+import type {
+  HealthMark,
+  MessageRate,
+  MetaGroup,
+  MetaRole,
+  ServerHealth,
+  ServerModel,
+} from '#domain/cluster/model/cluster-model.ts';
+import { isUnhealthy } from '#domain/cluster/model/health.ts';
+import { isInLameDuck, isLate } from '#domain/cluster/model/presence.ts';
+import { isNearlyFull } from '#domain/cluster/model/storage.ts';
+import type { ServerTally, StreamTally } from '#domain/cluster/model/tally.ts';
+import { responseTimeOf } from './response-time.ts';
+import { serverHealthOf } from './server-health.ts';
+import type { AssemblyContext, ServerSnapshot } from './server-snapshots.ts';
 
 export function assembleServers(
   context: AssemblyContext,

@@ -1,10 +1,10 @@
-import type { ServerName } from '../../base/ids';
-import type { ReportedConsumer, ReportedStream } from '../../replies/jsz';
-import type { GroupFacts } from '../../replies/raft';
-import type { AccountListing, RetainedValue } from '../facts/listing';
-import { isNewer, type Stamp } from '../facts/stamp';
-import type { RaftGroup } from '../model/cluster-model';
-import type { ServerSnapshot } from './server-snapshots';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ReportedConsumer, ReportedStream } from '#domain/replies/jsz.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import type { AccountListing, RetainedValue } from '#domain/cluster/facts/listing.ts';
+import { isNewer, type Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { RaftGroup } from '#domain/cluster/model/cluster-model.ts';
+import type { ServerSnapshot } from './server-snapshots.ts';
 
 /** A stream as last reported by one server with a replica. */
 export interface StreamRecord {

@@ -8,14 +8,14 @@ import {
   streamConfig,
   streamState,
   type TestCluster,
-} from '../../../testing/builders';
-import { modelOf, Replay, streamIn } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { ReportedStream } from '../../replies/jsz';
-import type { Observation } from '../../replies/observation';
-import type { StreamModel } from '../model/cluster-model';
-import { conditionMark } from '../model/health';
+} from '#testing/builders.ts';
+import { modelOf, Replay, streamIn } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionMark } from '#domain/cluster/model/health.ts';
 
 const peers = ['n1', 'n2', 'n3'];
 const three = aCluster()

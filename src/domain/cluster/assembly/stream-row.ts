@@ -1,20 +1,20 @@
-import { compare } from '../../base/count';
-import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { ReportedStreamConfig } from '../../replies/jsz';
-import { currentListing } from '../facts/listing';
-import { clockShift } from '../facts/stamp';
-import type { RememberedStream } from '../inventory/inventory';
-import type { ReplicaModel, StreamModel, StreamProvenance } from '../model/cluster-model';
-import { conditionMark, conditionOf, healthOf, intakeOf } from '../model/health';
-import { withoutLameDucks } from '../model/presence';
-import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
-import { quorumOf, type Quorum } from '../raft/quorum';
-import { consumerCount } from './consumer-count';
-import { withDamage } from './damaged-replicas';
-import { withNames } from './peer-names';
-import { groupPeersOf, rowOf, type GroupPeers } from './peers';
-import { countsTowardQuorum, replicasOf } from './replicas';
+import { compare } from '#domain/base/count.ts';
+import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { currentListing } from '#domain/cluster/facts/listing.ts';
+import { clockShift } from '#domain/cluster/facts/stamp.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { ReplicaModel, StreamModel, StreamProvenance } from '#domain/cluster/model/cluster-model.ts';
+import { conditionMark, conditionOf, healthOf, intakeOf } from '#domain/cluster/model/health.ts';
+import { withoutLameDucks } from '#domain/cluster/model/presence.ts';
+import { leadershipOf, strongestClaim, type Leadership } from '#domain/cluster/raft/leadership.ts';
+import { quorumOf, type Quorum } from '#domain/cluster/raft/quorum.ts';
+import { consumerCount } from './consumer-count.ts';
+import { withDamage } from './damaged-replicas.ts';
+import { withNames } from './peer-names.ts';
+import { groupPeersOf, rowOf, type GroupPeers } from './peers.ts';
+import { countsTowardQuorum, replicasOf } from './replicas.ts';
 import {
   allowForPartition,
   hasPartitionedPeer,
@@ -22,9 +22,9 @@ import {
   isSinceReturn,
   lastSeenOf,
   type AssemblyContext,
-} from './server-snapshots';
-import { claimsLeadership, consumersIn, type StreamRecord } from './stream-record';
-import { withUnwanted } from './unwanted-subjects';
+} from './server-snapshots.ts';
+import { claimsLeadership, consumersIn, type StreamRecord } from './stream-record.ts';
+import { withUnwanted } from './unwanted-subjects.ts';
 
 export interface StreamInput {
   readonly domain: DomainName;

@@ -1,12 +1,12 @@
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
-import { fold, modelOf, Replay, streamIn } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { AccountAccess, Observation } from '../../replies/observation';
-import { emptyInventory } from '../inventory/inventory';
-import { assemble, blocksIn } from './assemble';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { fold, modelOf, Replay, streamIn } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { AccountAccess, Observation } from '#domain/replies/observation.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { assemble, blocksIn } from './assemble.ts';
 
 const app = accountId('APP');
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);

@@ -1,4 +1,4 @@
-import { sameItems } from '../../base/equality';
+import { sameItems } from '#domain/base/equality.ts';
 import {
   domainName,
   streamKey,
@@ -6,25 +6,25 @@ import {
   type DomainName,
   type StreamKey,
   type StreamName,
-} from '../../base/ids';
-import { localMs, type DurationMs } from '../../base/time';
-import type { ApiFacts } from '../facts/api-facts';
-import type { AccountFacts } from '../facts/facts';
-import { currentListing, type AccountListing, type StreamListing } from '../facts/listing';
-import { alignedTimes } from '../facts/stamp';
-import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '../inventory/inventory';
-import { isWrittenFrom } from '../inventory/remember';
-import type { ConsumerSet, StreamModel } from '../model/cluster-model';
-import { isAnyLate } from '../raft/same-poll';
-import { allowForComingAndGoing } from './coming-and-going';
-import { isDeleted, isForgotten, type MembershipView } from './forget';
-import { isNameOnly } from './name-only';
-import { nameOnlyRow } from './name-only-row';
-import { sameStream, slackFor } from './same-row';
-import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
-import type { StreamRecord } from './stream-record';
-import { configOf, streamRow } from './stream-row';
-import { isStreamUnchanged } from './unchanged-stream';
+} from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { ApiFacts } from '#domain/cluster/facts/api-facts.ts';
+import type { AccountFacts } from '#domain/cluster/facts/facts.ts';
+import { currentListing, type AccountListing, type StreamListing } from '#domain/cluster/facts/listing.ts';
+import { alignedTimes } from '#domain/cluster/facts/stamp.ts';
+import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import { isWrittenFrom } from '#domain/cluster/inventory/remember.ts';
+import type { ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isAnyLate } from '#domain/cluster/raft/same-poll.ts';
+import { allowForComingAndGoing } from './coming-and-going.ts';
+import { isDeleted, isForgotten, type MembershipView } from './forget.ts';
+import { isNameOnly } from './name-only.ts';
+import { nameOnlyRow } from './name-only-row.ts';
+import { sameStream, slackFor } from './same-row.ts';
+import type { AssemblyContext, ServerSnapshot } from './server-snapshots.ts';
+import type { StreamRecord } from './stream-record.ts';
+import { configOf, streamRow } from './stream-row.ts';
+import { isStreamUnchanged } from './unchanged-stream.ts';
 
 /** The streams of one account in one domain, with the inputs of their rows. */
 export interface StreamBlock {

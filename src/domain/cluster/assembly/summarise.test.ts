@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { anyScenario, type PolledScenario } from '../../../testing/arbitrary';
-import { aCluster, at, live, peerOf, type TestCluster } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { fold, modelOf, Replay } from '../../../testing/replay';
-import { accountId, domainName, serverName, streamName, type ServerName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { advanceModel } from './model-state';
+import { anyScenario, type PolledScenario } from '#testing/arbitrary.ts';
+import { aCluster, at, live, peerOf, type TestCluster } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { fold, modelOf, Replay } from '#testing/replay.ts';
+import { accountId, domainName, serverName, streamName, type ServerName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { advanceModel } from './model-state.ts';
 
 const works = ({ group: { quorum } }: Pick<StreamModel, 'group'>) => quorum.have !== null && quorum.have >= quorum.need;
 const isReplicated = ({ group, configuredReplicas: replicas }: StreamModel) =>

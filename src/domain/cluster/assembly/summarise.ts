@@ -1,17 +1,17 @@
-import type { PeerId, ServerName } from '../../base/ids';
-import type { ClusterModel, HealthMark, StreamModel } from '../model/cluster-model';
-import type { StreamRows } from '../model/failure-groups';
-import { isMetaHidden } from '../model/hidden-meta';
-import { worstMark } from '../model/marks';
-import { isInLameDuck, isNotResponding, isOutOfService } from '../model/presence';
-import { resilience } from '../model/resilience';
-import { sumOverServers } from '../model/server-sum';
-import { standaloneServers } from '../model/standalone-servers';
-import type { Summary } from '../model/summary';
-import type { ServerTally, StreamTally } from '../model/tally';
-import { countUnnamedServers } from '../model/unnamed-servers';
-import { criticalVoters } from '../model/usable-votes';
-import { metaVote } from '../model/votes';
+import type { PeerId, ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, HealthMark, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { StreamRows } from '#domain/cluster/model/failure-groups.ts';
+import { isMetaHidden } from '#domain/cluster/model/hidden-meta.ts';
+import { worstMark } from '#domain/cluster/model/marks.ts';
+import { isInLameDuck, isNotResponding, isOutOfService } from '#domain/cluster/model/presence.ts';
+import { resilience } from '#domain/cluster/model/resilience.ts';
+import { sumOverServers } from '#domain/cluster/model/server-sum.ts';
+import { standaloneServers } from '#domain/cluster/model/standalone-servers.ts';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import type { ServerTally, StreamTally } from '#domain/cluster/model/tally.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import { criticalVoters } from '#domain/cluster/model/usable-votes.ts';
+import { metaVote } from '#domain/cluster/model/votes.ts';
 
 type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> &
   Pick<Summary, 'reading' | 'listing'>;

@@ -1,12 +1,12 @@
-import { deepEqual } from '../../base/equality';
-import type { DurationMs } from '../../base/time';
-import type { ReportedStream, ReportedStreamConfig } from '../../replies/jsz';
-import type { GroupFacts, PeerFacts } from '../../replies/raft';
-import { sameState } from '../facts/same-state';
-import type { StreamModel } from '../model/cluster-model';
-import { contactStatus } from '../raft/replica-status';
-import { sameAsOf } from './same-row';
-import { claimsLeadership, type StreamRecord } from './stream-record';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ReportedStream, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { GroupFacts, PeerFacts } from '#domain/replies/raft.ts';
+import { sameState } from '#domain/cluster/facts/same-state.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { contactStatus } from '#domain/cluster/raft/replica-status.ts';
+import { sameAsOf } from './same-row.ts';
+import { claimsLeadership, type StreamRecord } from './stream-record.ts';
 
 /**
  * Whether a healthy stream's row would come out the same. Only an optimisation: nine in ten streams are idle between

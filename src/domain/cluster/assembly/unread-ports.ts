@@ -1,5 +1,5 @@
-import type { ServerName } from '../../base/ids';
-import type { AssemblyContext } from './server-snapshots';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { AssemblyContext } from './server-snapshots.ts';
 
 /**
  * A server that runs, but whose monitoring port was not given or does not respond, is unknown and not down. While the

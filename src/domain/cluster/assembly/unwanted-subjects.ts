@@ -1,6 +1,6 @@
-import { isSubset } from '../../base/subjects';
-import type { ReportedConsumer, ReportedStreamConfig } from '../../replies/jsz';
-import type { ConsumerCount } from '../model/cluster-model';
+import { isSubset } from '#domain/base/subjects.ts';
+import type { ReportedConsumer, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { ConsumerCount } from '#domain/cluster/model/cluster-model.ts';
 
 /** Adds {@link ConsumerCount.hasUnwanted}. A consumer whose settings are unknown wants nothing. */
 export function withUnwanted(

@@ -1,6 +1,6 @@
-import type { ConsumerKey, StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { Bounds } from './bounds';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Bounds } from './bounds.ts';
 
 /** Where the messages of a stream or consumer went between two reports, and where they are at the second. */
 export type MessageBalance = StreamBalance | ConsumerBalance;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { fc, test, tries } from '../../../testing/property';
-import { Watch } from '../../../testing/rule-table';
-import { SimulatedStream } from '../../../testing/simulated-stream';
-import { position, twoStreams, work, worker } from '../../../testing/work-states';
+import { aCluster } from '#testing/builders.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { Watch } from '#testing/rule-table.ts';
+import { SimulatedStream } from '#testing/simulated-stream.ts';
+import { position, twoStreams, work, worker } from '#testing/work-states.ts';
 
 const balanceIn = ({ replay }: Watch) => [...replay.balances.consumerLedgers.values()][0]!.balance;
 const withoutRules = () => new Watch(() => []);

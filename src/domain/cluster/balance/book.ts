@@ -1,16 +1,22 @@
-import { approximate, type Count } from '../../base/count';
-import type { ConsumerKey, StreamKey } from '../../base/ids';
-import { reportedStreams } from '../assembly/reports';
-import type { Stamp } from '../facts/stamp';
-import type { ClusterModel, ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '../model/cluster-model';
-import { consumersGone, noConsumers } from '../model/stream-consumers';
-import type { ConsumerBalance, StreamBalance } from './balance';
-import { ConsumerLedger } from './consumer-ledger';
-import { CopyBook } from './copies/copy-book';
-import { isUpstream } from './hidden-readers';
-import type { ConsumerReading, StreamReading } from './reading';
-import { StreamLedger } from './stream-ledger';
-import { writesOf } from './writes';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import { reportedStreams } from '#domain/cluster/assembly/reports.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type {
+  ClusterModel,
+  ConsumerModel,
+  ConsumerSource,
+  ConsumerSet,
+  StreamModel,
+} from '#domain/cluster/model/cluster-model.ts';
+import { consumersGone, noConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import type { ConsumerBalance, StreamBalance } from './balance.ts';
+import { ConsumerLedger } from './consumer-ledger.ts';
+import { CopyBook } from './copies/copy-book.ts';
+import { isUpstream } from './hidden-readers.ts';
+import type { ConsumerReading, StreamReading } from './reading.ts';
+import { StreamLedger } from './stream-ledger.ts';
+import { writesOf } from './writes.ts';
 
 /** Readings are taken no more often than this, and less often in a cluster whose polls are rare anyway (ms). */
 const period = { least: 1500, perRow: 0.2, most: 10_000 } as const;

@@ -1,4 +1,4 @@
-import { approximate, subtract, type Count } from '../../base/count';
+import { approximate, subtract, type Count } from '#domain/base/count.ts';
 
 /** A number of messages that the servers' figures only narrow down. */
 export interface Bounds {

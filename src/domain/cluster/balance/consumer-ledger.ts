@@ -1,11 +1,11 @@
-import { approximate } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import type { LocalMs } from '../../base/time';
-import { clearlyLater, toLocalTime } from '../facts/stamp';
-import { floorOf } from '../model/consumer-floor';
-import { hasClient, isOfCopy, longestWait } from '../model/consumer-plan';
-import type { ConsumerBalance } from './balance';
-import { between, exactly, excess, less, none, plus, type Bounds } from './bounds';
+import { approximate } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { clearlyLater, toLocalTime } from '#domain/cluster/facts/stamp.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
+import { hasClient, isOfCopy, longestWait } from '#domain/cluster/model/consumer-plan.ts';
+import type { ConsumerBalance } from './balance.ts';
+import { between, exactly, excess, less, none, plus, type Bounds } from './bounds.ts';
 import {
   acceptedFor,
   firstDeliveries,
@@ -14,12 +14,12 @@ import {
   hasSameLeader,
   mostFailed,
   mostTakenAfter,
-} from './flows';
-import { wasOvertaken } from './overtaken';
-import { deliveriesBetween, passedBetween, type ConsumerReading, type StreamReading } from './reading';
-import { removingSetting, type RemovingSetting } from './removal';
-import { extendSpell, type LossSpell } from './spell';
-import { proveUnread, startProof, type UnreadProof } from './unread';
+} from './flows.ts';
+import { wasOvertaken } from './overtaken.ts';
+import { deliveriesBetween, passedBetween, type ConsumerReading, type StreamReading } from './reading.ts';
+import { removingSetting, type RemovingSetting } from './removal.ts';
+import { extendSpell, type LossSpell } from './spell.ts';
+import { proveUnread, startProof, type UnreadProof } from './unread.ts';
 
 /** Adds up what happened to one consumer's messages, from reading to reading. */
 export class ConsumerLedger {

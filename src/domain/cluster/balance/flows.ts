@@ -1,11 +1,11 @@
-import { approximate, type Count } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import type { ReportedConsumerConfig } from '../../replies/jsz';
-import { floorOf } from '../model/consumer-floor';
-import { between, exactly, excess, type Bounds } from './bounds';
-import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading';
-import { acceptedBetween, mostRemovedAfter } from './removal';
-import { mostGaps } from './unread';
+import { approximate, type Count } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
+import { between, exactly, excess, type Bounds } from './bounds.ts';
+import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading.ts';
+import { acceptedBetween, mostRemovedAfter } from './removal.ts';
+import { mostGaps } from './unread.ts';
 
 /* How many of a consumer's messages moved between two readings. */
 

@@ -1,5 +1,5 @@
-import { oncePer } from '../../../lib/once-per';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import { oncePer } from '#lib/once-per.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 const upstreamNames = oncePer(
   (streams: ClusterModel['streams']) => new Set([...streams.values()].flatMap(upstreamNamesOf)),

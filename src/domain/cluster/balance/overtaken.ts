@@ -1,7 +1,7 @@
-import { approximate } from '../../base/count';
-import { hasNoAck } from './flows';
-import type { ConsumerReading } from './reading';
-import { acceptedBetween, removedBetween, type RemovingSetting } from './removal';
+import { approximate } from '#domain/base/count.ts';
+import { hasNoAck } from './flows.ts';
+import type { ConsumerReading } from './reading.ts';
+import { acceptedBetween, removedBetween, type RemovingSetting } from './removal.ts';
 
 /** A smaller stream is full and unprocessed for a moment with every message. */
 export const leastMessages = 5;

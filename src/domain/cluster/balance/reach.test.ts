@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Watch } from '../../../testing/rule-table';
-import { position, work, worker } from '../../../testing/work-states';
-import { Reach } from './reach';
+import { Watch } from '#testing/rule-table.ts';
+import { position, work, worker } from '#testing/work-states.ts';
+import { Reach } from './reach.ts';
 
 function enter(reach: Reach, watch: Watch, replicas: number, ofLeader: object = {}) {
   const ledgers = [...watch.replay.balances.consumerLedgers.values()];

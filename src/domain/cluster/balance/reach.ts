@@ -1,13 +1,13 @@
-import { approximate, subtract, type Count } from '../../base/count';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { overlapBetween } from '../../base/subjects';
-import { floorOf } from '../model/consumer-floor';
-import { between, excess, none, plus, type Bounds } from './bounds';
-import type { ConsumerLedger } from './consumer-ledger';
-import { hasMaxDeliver } from './flows';
-import { readsEverySequence, type ConsumerReading, type StreamReading } from './reading';
-import { acceptedBetween, removedBetween, removingSetting } from './removal';
-import { extendSpell, isRecent, type LossSpell } from './spell';
+import { approximate, subtract, type Count } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { overlapBetween } from '#domain/base/subjects.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
+import { between, excess, none, plus, type Bounds } from './bounds.ts';
+import type { ConsumerLedger } from './consumer-ledger.ts';
+import { hasMaxDeliver } from './flows.ts';
+import { readsEverySequence, type ConsumerReading, type StreamReading } from './reading.ts';
+import { acceptedBetween, removedBetween, removingSetting } from './removal.ts';
+import { extendSpell, isRecent, type LossSpell } from './spell.ts';
 
 /** One reading of each consumer of a stream, summed up. */
 interface Round {

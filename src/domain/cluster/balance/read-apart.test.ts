@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../testing/rule-table';
-import { SimulatedStream } from '../../../testing/simulated-stream';
-import { ConsumerLedger } from './consumer-ledger';
-import { Reach } from './reach';
+import { Watch } from '#testing/rule-table.ts';
+import { SimulatedStream } from '#testing/simulated-stream.ts';
+import { ConsumerLedger } from './consumer-ledger.ts';
+import { Reach } from './reach.ts';
 
 /** As without a system user: of every 16 s, the stream is read at the 2nd and 6th, and its consumer at the 4th. */
 function readApart(stream: SimulatedStream, act: (second: number) => unknown) {

@@ -1,7 +1,7 @@
-import type { ReportedConsumerConfig, ReportedStreamConfig, StreamState } from '../../replies/jsz';
-import type { Stamp } from '../facts/stamp';
-import type { ConsumerModel } from '../model/cluster-model';
-import { excess } from './bounds';
+import type { ReportedConsumerConfig, ReportedStreamConfig, StreamState } from '#domain/replies/jsz.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { excess } from './bounds.ts';
 
 /** A stream's state in one reply. */
 export interface StreamReading {

@@ -1,7 +1,7 @@
-import { add, approximate, type Count, type Limit } from '../../base/count';
-import type { StreamState } from '../../replies/jsz';
-import { excess } from './bounds';
-import type { StreamReading } from './reading';
+import { add, approximate, type Count, type Limit } from '#domain/base/count.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import { excess } from './bounds.ts';
+import type { StreamReading } from './reading.ts';
 
 /** A setting by which a stream removes messages, whether or not they were read. */
 export type RemovingSetting =

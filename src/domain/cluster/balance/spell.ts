@@ -1,5 +1,5 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { RemovingSetting } from './removal';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { RemovingSetting } from './removal.ts';
 
 /** Losses that followed each other without a long break. */
 export interface LossSpell {

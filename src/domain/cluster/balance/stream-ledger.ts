@@ -1,16 +1,16 @@
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { isLeftOver, isOfCopy } from '../model/consumer-plan';
-import { isReader } from '../verification/readers';
-import type { ConsumerBalance, StreamBalance, Writes } from './balance';
-import { between, excess, none, plus, type Bounds } from './bounds';
-import type { ConsumerLedger } from './consumer-ledger';
-import { isStopped, uncounted, type CopyBalance } from './copies/copy-balance';
-import { isUpstream } from './hidden-readers';
-import { Reach } from './reach';
-import type { ConsumerReading, StreamReading } from './reading';
-import { acceptedBetween } from './removal';
-import { writesOf } from './writes';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLeftOver, isOfCopy } from '#domain/cluster/model/consumer-plan.ts';
+import { isReader } from '#domain/cluster/verification/readers.ts';
+import type { ConsumerBalance, StreamBalance, Writes } from './balance.ts';
+import { between, excess, none, plus, type Bounds } from './bounds.ts';
+import type { ConsumerLedger } from './consumer-ledger.ts';
+import { isStopped, uncounted, type CopyBalance } from './copies/copy-balance.ts';
+import { isUpstream } from './hidden-readers.ts';
+import { Reach } from './reach.ts';
+import type { ConsumerReading, StreamReading } from './reading.ts';
+import { acceptedBetween } from './removal.ts';
+import { writesOf } from './writes.ts';
 
 /** A queue that is read slowly has room at some polls and none at others. It counts as full across a gap this long. */
 const fullAcross: DurationMs = 20_000;

@@ -1,7 +1,7 @@
-import { add, type Count } from '../../base/count';
-import { excess } from './bounds';
-import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading';
-import { goneAfter, removedBetween } from './removal';
+import { add, type Count } from '#domain/base/count.ts';
+import { excess } from './bounds.ts';
+import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading.ts';
+import { goneAfter, removedBetween } from './removal.ts';
 
 /*
  * No server counts the messages that were removed before a consumer got them. There are two ways to prove a least

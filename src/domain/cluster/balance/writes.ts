@@ -1,9 +1,9 @@
-import { approximate } from '../../base/count';
-import type { JszTotals, ReportedStreamConfig, StreamState } from '../../replies/jsz';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import type { Writes } from './balance';
-import { excess } from './bounds';
-import type { ConsumerLedger } from './consumer-ledger';
+import { approximate } from '#domain/base/count.ts';
+import type { JszTotals, ReportedStreamConfig, StreamState } from '#domain/replies/jsz.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Writes } from './balance.ts';
+import { excess } from './bounds.ts';
+import type { ConsumerLedger } from './consumer-ledger.ts';
 
 /** Whether the stream would take a message of the usual size now. Its account's limits are not in its report. */
 export function writesOf({ servers }: ClusterModel, stream: StreamModel, consumers: readonly ConsumerLedger[]): Writes {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { modelOf, streamIn } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import type { TopologyModel } from '../topology/topology-model';
-import type { DatedComparison } from '../verification/comparison';
-import { assess, type AssessmentSources } from './assess';
-import type { Incident } from './incident';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import type { DatedComparison } from '#domain/cluster/verification/comparison.ts';
+import { assess, type AssessmentSources } from './assess.ts';
+import type { Incident } from './incident.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
 const model = modelOf(three.poll(0), 200);

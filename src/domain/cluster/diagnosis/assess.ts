@@ -1,13 +1,13 @@
-import { serverName, type ServerName, type StreamKey } from '../../base/ids';
-import type { Assessment, ServerAssessment } from '../model/assessment';
-import type { ClusterModel } from '../model/cluster-model';
-import { isResponding } from '../model/presence';
-import type { Cut } from '../model/usable-votes';
-import type { TopologyModel } from '../topology/topology-model';
-import { damagedServers, isOfStream, type Comparisons } from '../verification/comparison';
-import { findingsBearing } from './bearing';
-import type { Finding, FindingSubject } from './finding';
-import type { Incident } from './incident';
+import { serverName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import type { Assessment, ServerAssessment } from '#domain/cluster/model/assessment.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { Cut } from '#domain/cluster/model/usable-votes.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { damagedServers, isOfStream, type Comparisons } from '#domain/cluster/verification/comparison.ts';
+import { findingsBearing } from './bearing.ts';
+import type { Finding, FindingSubject } from './finding.ts';
+import type { Incident } from './incident.ts';
 
 export interface AssessmentSources {
   /** The latest model, which the next one follows within a second. */

@@ -1,6 +1,6 @@
-import type { FindingCode } from './codes';
-import type { Finding } from './finding';
-import { isSetAside, type Incident } from './incident';
+import type { FindingCode } from './codes.ts';
+import type { Finding } from './finding.ts';
+import { isSetAside, type Incident } from './incident.ts';
 
 /** What an open finding means for stopping a server and for choosing a leader. */
 export type Bearing =

@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../base/time';
-import type { Finding } from './finding';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Finding } from './finding.ts';
 
 /** Rules take different times, so a cause may be noticed this much later than its consequence (ms). */
 const lateCause: DurationMs = 120_000;

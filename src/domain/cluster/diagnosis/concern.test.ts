@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { aConsumer, aFinding, anIncident, aStream } from '../../../testing/incidents';
-import { accountId, serverName } from '../../base/ids';
-import { findAddressed, findingAbout, type Concern } from './concern';
-import { serverSubject } from './subjects';
+import { aConsumer, aFinding, anIncident, aStream } from '#testing/incidents.ts';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import { findAddressed, findingAbout, type Concern } from './concern.ts';
+import { serverSubject } from './subjects.ts';
 
 const n3 = serverName('n3');
 const down = aFinding({ code: 'serverSilent', subjects: [serverSubject(n3)] });

@@ -1,8 +1,8 @@
-import { consumerPlace, streamPlace, type AccountId, type ServerName } from '../../base/ids';
-import type { ClusterPart } from '../model/cluster-part';
-import type { FindingCode } from './codes';
-import type { Finding, FindingSubject } from './finding';
-import type { Incident } from './incident';
+import { consumerPlace, streamPlace, type AccountId, type ServerName } from '#domain/base/ids.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { FindingCode } from './codes.ts';
+import type { Finding, FindingSubject } from './finding.ts';
+import type { Incident } from './incident.ts';
 
 /** What a page is about. */
 export type Concern =

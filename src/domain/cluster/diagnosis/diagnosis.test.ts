@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { Severity } from './finding';
-import { bad, everyPoll, slowly, type FindingRule } from './finding-rule';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { Severity } from './finding.ts';
+import { bad, everyPoll, slowly, type FindingRule } from './finding-rule.ts';
 
 const three = aCluster()
   .withServers('n1', 'n2', 'n3')

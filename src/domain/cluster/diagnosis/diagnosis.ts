@@ -1,15 +1,15 @@
-import { keepIdentity } from '../../base/equality';
-import type { ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
-import { withoutReaders } from '../verification/readers';
-import { compareSeverity, type Finding } from './finding';
-import type { ScheduledRule } from './finding-rule';
-import { advanceTracks, findingOf, raiseAfter, type FindingTracks } from './hysteresis';
-import { IntendedParts } from './intended-parts';
-import type { Intents } from './intent';
-import { allowForLateness, latenessOf, type Lateness } from './lateness';
-import type { RuleInput, RuleSources } from './rule-input';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { withoutReaders } from '#domain/cluster/verification/readers.ts';
+import { compareSeverity, type Finding } from './finding.ts';
+import type { ScheduledRule } from './finding-rule.ts';
+import { advanceTracks, findingOf, raiseAfter, type FindingTracks } from './hysteresis.ts';
+import { IntendedParts } from './intended-parts.ts';
+import type { Intents } from './intent.ts';
+import { allowForLateness, latenessOf, type Lateness } from './lateness.ts';
+import type { RuleInput, RuleSources } from './rule-input.ts';
 
 /** The worst and oldest are listed, and stay so. The others are only counted. */
 export const maxFindingsPerRule = { critical: 500, other: 50 } as const;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { aConsumer, aFinding, aStream } from '../../../testing/incidents';
-import type { HistoryQuery } from '../model/history-query';
-import type { FindingCode } from './codes';
-import type { Finding } from './finding';
-import { FindingLog, maxSpells } from './finding-log';
-import { findingRecords } from './finding-record';
+import { at } from '#testing/builders.ts';
+import { aConsumer, aFinding, aStream } from '#testing/incidents.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import type { FindingCode } from './codes.ts';
+import type { Finding } from './finding.ts';
+import { FindingLog, maxSpells } from './finding-log.ts';
+import { findingRecords } from './finding-record.ts';
 
 const [one, two] = [aConsumer('S', 'one'), aConsumer('S', 'two')];
 const stalled = (ms: number, ...subjects: Finding['subjects']) =>

@@ -1,12 +1,12 @@
-import { oncePer } from '../../../lib/once-per';
-import { sameItems } from '../../base/equality';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { historyLength } from '../model/history-query';
-import { isLossCode } from '../losses/loss';
-import type { FindingCode } from './codes';
-import { compareSeverity, type Finding, type FindingSubject } from './finding';
-import { subjectKey } from './subjects';
-import { ofOutages } from './outage-times';
+import { oncePer } from '#lib/once-per.ts';
+import { sameItems } from '#domain/base/equality.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { historyLength } from '#domain/cluster/model/history-query.ts';
+import { isLossCode } from '#domain/cluster/losses/loss.ts';
+import type { FindingCode } from './codes.ts';
+import { compareSeverity, type Finding, type FindingSubject } from './finding.ts';
+import { subjectKey } from './subjects.ts';
+import { ofOutages } from './outage-times.ts';
 
 /** The time for which one subject had one finding. */
 export interface FindingSpell extends Pick<Finding, 'code' | 'severity'> {

@@ -1,12 +1,12 @@
-import { overlaps } from '../../../lib/period';
-import { streamPlace, type AccountId } from '../../base/ids';
-import type { IncidentRecord, IncidentTimes } from '../incidents/incident';
-import { maxNamedStreams } from '../incidents/log';
-import { streamOfPart, type ClusterPart } from '../model/cluster-part';
-import type { HistoryQuery } from '../model/history-query';
-import type { Finding, FindingSubject } from './finding';
-import type { FindingSpell } from './finding-log';
-import { subjectKey } from './subjects';
+import { overlaps } from '#lib/period.ts';
+import { streamPlace, type AccountId } from '#domain/base/ids.ts';
+import type { IncidentRecord, IncidentTimes } from '#domain/cluster/incidents/incident.ts';
+import { maxNamedStreams } from '#domain/cluster/incidents/log.ts';
+import { streamOfPart, type ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import type { Finding, FindingSubject } from './finding.ts';
+import type { FindingSpell } from './finding-log.ts';
+import { subjectKey } from './subjects.ts';
 
 /** A past or present finding, for the subjects that had it at the same times. */
 export type FindingRecord = IncidentTimes & Pick<Finding, 'id' | 'code' | 'severity' | 'subjects' | 'count' | 'values'>;

@@ -1,7 +1,7 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { AccessLevel } from '../../session/access/levels';
-import type { Finding } from './finding';
-import type { RuleInput } from './rule-input';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { AccessLevel } from '#domain/session/access/levels.ts';
+import type { Finding } from './finding.ts';
+import type { RuleInput } from './rule-input.ts';
 
 /** Judges the cluster at one moment. A rule that needs earlier moments keeps them itself, and is made by a function. */
 export type FindingRule = (input: RuleInput) => readonly RuleResult[];

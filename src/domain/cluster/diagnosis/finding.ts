@@ -1,7 +1,7 @@
-import type { AccountId } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ClusterPart } from '../model/cluster-part';
-import type { FindingCode } from './codes';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { FindingCode } from './codes.ts';
 
 /** What a rule found, and where. Only codes and values; the texts are in the `findings-…` message catalogues. */
 export interface Finding {

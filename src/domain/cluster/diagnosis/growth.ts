@@ -1,4 +1,4 @@
-import type { DurationMs, LocalMs } from '../../base/time';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 /** A value, looked at every half window for as long as it rises. */
 export interface Growth {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { domainName } from '../../base/ids';
-import { bad, unknown, type FindingCandidate } from './finding-rule';
-import { advanceTracks, clearAfter, findingOf, raiseAfter, type FindingTracks } from './hysteresis';
-import { metaSubject } from './subjects';
+import { at } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { domainName } from '#domain/base/ids.ts';
+import { bad, unknown, type FindingCandidate } from './finding-rule.ts';
+import { advanceTracks, clearAfter, findingOf, raiseAfter, type FindingTracks } from './hysteresis.ts';
+import { metaSubject } from './subjects.ts';
 
 const candidate: FindingCandidate = {
   id: 'x',

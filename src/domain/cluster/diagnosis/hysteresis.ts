@@ -1,6 +1,6 @@
-import type { LocalMs } from '../../base/time';
-import type { Finding } from './finding';
-import { maxEvidenceGap, type FindingCandidate, type RuleResult } from './finding-rule';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Finding } from './finding.ts';
+import { maxEvidenceGap, type FindingCandidate, type RuleResult } from './finding-rule.ts';
 
 /** The tracked state of one finding. */
 export interface FindingTrack {

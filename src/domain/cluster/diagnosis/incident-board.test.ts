@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { Finding } from './finding';
-import { countProblems, isKnownWhenDisconnected, isProblem, leadFinding, type Triage } from './incident';
-import { advanceIncidents, type Incidents } from './incident-board';
-import { pruneTriage, readTriage, withTriage } from './triage';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { Finding } from './finding.ts';
+import { countProblems, isKnownWhenDisconnected, isProblem, leadFinding, type Triage } from './incident.ts';
+import { advanceIncidents, type Incidents } from './incident-board.ts';
+import { pruneTriage, readTriage, withTriage } from './triage.ts';
 
 const five = aCluster()
   .withServers('n1', 'n2', 'n3', 'n4', 'n5')

@@ -1,10 +1,10 @@
-import { keepMapIdentity } from '../../base/equality';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
-import { groupByCause, type CauseGroup } from './causes';
-import { compareSeverity, type Finding } from './finding';
-import type { Incident, ReplicaRecovery } from './incident';
-import { serverDownId } from './subjects';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { groupByCause, type CauseGroup } from './causes.ts';
+import { compareSeverity, type Finding } from './finding.ts';
+import type { Incident, ReplicaRecovery } from './incident.ts';
+import { serverDownId } from './subjects.ts';
 
 export type Incidents = ReadonlyMap<string, Incident>;
 

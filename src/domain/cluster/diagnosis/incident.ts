@@ -1,7 +1,7 @@
-import type { ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import { compareSeverity, type Finding, type Severity } from './finding';
-import type { FindingIntent } from './intent';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { compareSeverity, type Finding, type Severity } from './finding.ts';
+import type { FindingIntent } from './intent.ts';
 
 /** One cause with all its findings, from the first of them until the cluster has recovered. */
 export interface Incident {

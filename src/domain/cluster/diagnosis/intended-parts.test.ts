@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { englishTranslator } from '../../../text/english';
-import { intentTitle } from '../../../text/findings/finding-text';
-import { serverName } from '../../base/ids';
-import { groupByCause } from './causes';
-import { bad, type FindingCandidate } from './finding-rule';
-import { advanceTracks, findingOf } from './hysteresis';
-import { IntendedParts } from './intended-parts';
-import { intendableCodes, intentId, type Intents } from './intent';
-import { serverSubject } from './subjects';
+import { at } from '#testing/builders.ts';
+import { englishTranslator } from '#text/english.ts';
+import { intentTitle } from '#text/findings/finding-text.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { groupByCause } from './causes.ts';
+import { bad, type FindingCandidate } from './finding-rule.ts';
+import { advanceTracks, findingOf } from './hysteresis.ts';
+import { IntendedParts } from './intended-parts.ts';
+import { intendableCodes, intentId, type Intents } from './intent.ts';
+import { serverSubject } from './subjects.ts';
 
 const subject = (name: string) => serverSubject(serverName(name));
 const full = { code: 'streamFull', severity: 'P2' } as const;

@@ -1,6 +1,6 @@
-import type { FindingCandidate } from './finding-rule';
-import type { FindingTrack } from './hysteresis';
-import { canBeIntended, intentsCovering, type Intents } from './intent';
+import type { FindingCandidate } from './finding-rule.ts';
+import type { FindingTrack } from './hysteresis.ts';
+import { canBeIntended, intentsCovering, type Intents } from './intent.ts';
 
 type Side = 'intended' | 'others';
 

@@ -1,7 +1,7 @@
-import type { LocalMs } from '../../base/time';
-import type { FindingCode } from './codes';
-import { compareSeverity, type Finding, type FindingSubject, type Severity } from './finding';
-import { subjectKey } from './subjects';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { FindingCode } from './codes.ts';
+import { compareSeverity, type Finding, type FindingSubject, type Severity } from './finding.ts';
+import { subjectKey } from './subjects.ts';
 
 /** What a design can call for. Their rules list all subjects, and their titles need no values. */
 export const intendableCodes = [

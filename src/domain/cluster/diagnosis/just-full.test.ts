@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../testing/rule-table';
-import { monitored, work } from '../../../testing/work-states';
-import { countProblems } from './incident';
-import { intentId, type FindingIntent } from './intent';
-import { justFull } from './just-full';
-import { streamSubject } from './subjects';
-import { worstState } from './worst-state';
+import { Watch } from '#testing/rule-table.ts';
+import { monitored, work } from '#testing/work-states.ts';
+import { countProblems } from './incident.ts';
+import { intentId, type FindingIntent } from './intent.ts';
+import { justFull } from './just-full.ts';
+import { streamSubject } from './subjects.ts';
+import { worstState } from './worst-state.ts';
 
 const rejecting = { discard: 'new', maxMessages: 100 } as const;
 const fullFor = (ms: number, other = {}) =>

@@ -1,11 +1,11 @@
-import type { StreamKey } from '../../base/ids';
-import type { ClusterModel } from '../model/cluster-model';
-import { conditionOf } from '../model/health';
-import type { Diagnosis } from './diagnosis';
-import type { ProblemCount } from './incident';
-import { intentId, type Intents } from './intent';
-import { streamSubject } from './subjects';
-import { isMonitored } from './work/metadata';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf } from '#domain/cluster/model/health.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import type { ProblemCount } from './incident.ts';
+import { intentId, type Intents } from './intent.ts';
+import { streamSubject } from './subjects.ts';
+import { isMonitored } from './work/metadata.ts';
 
 /**
  * A full stream counts through its finding, which a person can mute or mark as intended. That finding waits until the

@@ -1,6 +1,6 @@
-import { isLossCode } from '../losses/loss';
-import type { Finding } from './finding';
-import type { Incident } from './incident';
+import { isLossCode } from '#domain/cluster/losses/loss.ts';
+import type { Finding } from './finding.ts';
+import type { Incident } from './incident.ts';
 
 /** The finding about lost messages, which a person can close. */
 export function openLossOf({ findings }: Incident): Finding | undefined {

@@ -1,4 +1,4 @@
-import type { DurationMs, LocalMs } from '../../base/time';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 /** Members that fail within this time of the first belong to the event that formed their group (ms). */
 const sameEvent: DurationMs = 60_000;

@@ -1,8 +1,8 @@
-import type { ServerName } from '../../base/ids';
-import type { RoundModel } from '../model/cluster-model';
-import { unknown, type RuleResult } from './finding-rule';
-import type { FindingTracks } from './hysteresis';
-import { serverDownId } from './subjects';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { unknown, type RuleResult } from './finding-rule.ts';
+import type { FindingTracks } from './hysteresis.ts';
+import { serverDownId } from './subjects.ts';
 
 export interface Lateness {
   /** A server has just become late. One that always is must not hold findings open for ever. */

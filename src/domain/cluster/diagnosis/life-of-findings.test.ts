@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { Observation } from '../../replies/observation';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { Observation } from '#domain/replies/observation.ts';
 
 const five = aCluster()
   .withServers('n1', 'n2', 'n3', 'n4', 'n5')

@@ -1,5 +1,5 @@
-import { lowestVersion } from '../../base/version';
-import type { ClusterModel } from '../model/cluster-model';
+import { lowestVersion } from '#domain/base/version.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** The lowest version of the responding servers, for a finding whose repair depends on it. Empty if it is unknown. */
 export function oldestVersion({ servers }: ClusterModel): string {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { advanceIncidents as advanceLog, emptyIncidentLog, incidentsOf } from '../incidents/log';
-import { advanceIncidents, type Incidents } from './incident-board';
-import { timesOf, withOutageTimes } from './outage-times';
+import { aCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { advanceIncidents as advanceLog, emptyIncidentLog, incidentsOf } from '#domain/cluster/incidents/log.ts';
+import { advanceIncidents, type Incidents } from './incident-board.ts';
+import { timesOf, withOutageTimes } from './outage-times.ts';
 
 it('an incident has the beginning and the end of its outage, although it is resolved later', () => {
   const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);

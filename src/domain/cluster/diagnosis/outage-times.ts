@@ -1,9 +1,9 @@
-import { keepMapIdentity } from '../../base/equality';
-import { localMs, type LocalMs } from '../../base/time';
-import type { IncidentRecord } from '../incidents/incident';
-import type { FindingCode } from './codes';
-import type { Incident } from './incident';
-import type { Incidents } from './incident-board';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import type { IncidentRecord } from '#domain/cluster/incidents/incident.ts';
+import type { FindingCode } from './codes.ts';
+import type { Incident } from './incident.ts';
+import type { Incidents } from './incident-board.ts';
 
 /** The incident records tell of these. */
 export const ofOutages: readonly FindingCode[] = [

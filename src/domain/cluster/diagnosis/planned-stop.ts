@@ -1,10 +1,10 @@
-import type { ServerName } from '../../base/ids';
-import type { ClusterModel } from '../model/cluster-model';
-import { isOutOfService } from '../model/presence';
-import type { FindingCode } from './codes';
-import type { Finding } from './finding';
-import { isSetAside, type Incident, type MutedServer, type PlannedStop, type Triage } from './incident';
-import { serverDownId } from './subjects';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isOutOfService } from '#domain/cluster/model/presence.ts';
+import type { FindingCode } from './codes.ts';
+import type { Finding } from './finding.ts';
+import { isSetAside, type Incident, type MutedServer, type PlannedStop, type Triage } from './incident.ts';
+import { serverDownId } from './subjects.ts';
 
 /** What any stop of one server brings, and its return. */
 const ordinary: readonly FindingCode[] = [

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { aFinding, aStream } from '../../../testing/incidents';
-import { localMs } from '../../base/time';
-import type { Finding } from './finding';
-import { repairEffect, type RepairEffect } from './repair-effect';
+import { aFinding, aStream } from '#testing/incidents.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Finding } from './finding.ts';
+import { repairEffect, type RepairEffect } from './repair-effect.ts';
 
 const finding = aFinding({ code: 'streamReduced', subjects: [aStream('A'), aStream('B')] });
 const repair = { finding, endedAt: localMs(100_000) };

@@ -1,5 +1,5 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { Finding } from './finding';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Finding } from './finding.ts';
 
 /** A repair that was carried out for a finding. */
 export interface Repair {

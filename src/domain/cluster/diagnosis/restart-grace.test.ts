@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import { countingReports, restartedServers } from './restart-grace';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { countingReports, restartedServers } from './restart-grace.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 

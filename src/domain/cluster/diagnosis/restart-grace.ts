@@ -1,7 +1,7 @@
-import type { ServerName } from '../../base/ids';
-import { thresholdFor } from '../../session/installation/thresholds';
-import { quorumOf } from '../raft/quorum';
-import type { RuleSources } from './rule-input';
+import type { ServerName } from '#domain/base/ids.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import type { RuleSources } from './rule-input.ts';
 
 /** The responding servers that started less than `restart-grace` ago. */
 export function restartedServers({ model, thresholds }: Pick<RuleSources, 'model' | 'thresholds'>): Set<ServerName> {

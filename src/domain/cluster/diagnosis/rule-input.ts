@@ -1,20 +1,20 @@
-import type { Count } from '../../base/count';
-import type { ConsumerKey, StreamKey } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { VarzReply } from '../../replies/servers';
-import type { Thresholds } from '../../session/installation/thresholds';
-import type { BalanceBook } from '../balance/book';
-import type { ClusterFacts } from '../facts/facts';
-import type { RememberedStream } from '../inventory/inventory';
-import type { Loss } from '../losses/loss';
-import type { ApiEcho } from '../model/api-echo';
-import type { ClusterModel } from '../model/cluster-model';
-import type { FailureState } from '../model/failure-state';
-import type { TopologyModel } from '../topology/topology-model';
-import type { TrendHistory } from '../trends/history';
-import type { Comparisons } from '../verification/comparison';
-import type { AccountSources } from './accounts/sources';
-import type { Deviation } from './expected/deviation';
+import type { Count } from '#domain/base/count.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { VarzReply } from '#domain/replies/servers.ts';
+import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { Loss } from '#domain/cluster/losses/loss.ts';
+import type { ApiEcho } from '#domain/cluster/model/api-echo.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FailureState } from '#domain/cluster/model/failure-state.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import type { TrendHistory } from '#domain/cluster/trends/history.ts';
+import type { Comparisons } from '#domain/cluster/verification/comparison.ts';
+import type { AccountSources } from './accounts/sources.ts';
+import type { Deviation } from './expected/deviation.ts';
 
 /** What the engine knows, for the rules. */
 export interface RuleSources extends AccountSources {

@@ -1,13 +1,13 @@
-import { reaches, type AccessLevel } from '../../session/access/levels';
-import { accountRules } from './accounts/rules';
-import { conclaveRules } from './conclave/rules';
-import { expectedRules } from './expected/rules';
-import { everyPoll, needing, type ScheduledRule } from './finding-rule';
-import { metaRules } from './meta/rules';
-import { replicaRules } from './replicas/rules';
-import { serverRules } from './servers/rules';
-import { ownServerDown } from './tenant-rules';
-import { workRules } from './work/rules';
+import { reaches, type AccessLevel } from '#domain/session/access/levels.ts';
+import { accountRules } from './accounts/rules.ts';
+import { conclaveRules } from './conclave/rules.ts';
+import { expectedRules } from './expected/rules.ts';
+import { everyPoll, needing, type ScheduledRule } from './finding-rule.ts';
+import { metaRules } from './meta/rules.ts';
+import { replicaRules } from './replicas/rules.ts';
+import { serverRules } from './servers/rules.ts';
+import { ownServerDown } from './tenant-rules.ts';
+import { workRules } from './work/rules.ts';
 
 /** The rules that can judge with this access, with empty memories. */
 export function createRules(level: AccessLevel = 'system'): readonly ScheduledRule[] {

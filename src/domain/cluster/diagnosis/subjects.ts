@@ -1,6 +1,6 @@
-import { streamPlace, type ClusterName, type DomainName, type ServerName } from '../../base/ids';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
-import type { FindingSubject } from './finding';
+import { streamPlace, type ClusterName, type DomainName, type ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingSubject } from './finding.ts';
 
 export function serverSubject(server: ServerName): FindingSubject {
   return { kind: 'server', server, name: server };

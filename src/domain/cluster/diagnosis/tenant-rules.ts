@@ -1,17 +1,17 @@
-import { unusedServers } from '../model/unused-servers';
-import { accountLimits } from './accounts/account-limits';
-import { accountStorage } from './accounts/account-storage';
-import { accountJwtExpiry, userJwtExpiry } from './accounts/jwt-expiry';
-import { apiUnavailable } from './conclave/api-unavailable';
-import { clusterUnreachable } from './conclave/cluster-unreachable';
-import { ruleFailed } from './conclave/rule-failed';
-import { evenDisconnected, everyPoll, slowly, type FindingRule, type ScheduledRule } from './finding-rule';
-import { metaLeaderless } from './meta/meta-leaderless';
-import { metaNoQuorum } from './meta/meta-no-quorum';
-import { assetRules } from './replicas/rules';
-import { serverDown } from './servers/server-down';
-import { serverDownId } from './subjects';
-import { workRules } from './work/rules';
+import { unusedServers } from '#domain/cluster/model/unused-servers.ts';
+import { accountLimits } from './accounts/account-limits.ts';
+import { accountStorage } from './accounts/account-storage.ts';
+import { accountJwtExpiry, userJwtExpiry } from './accounts/jwt-expiry.ts';
+import { apiUnavailable } from './conclave/api-unavailable.ts';
+import { clusterUnreachable } from './conclave/cluster-unreachable.ts';
+import { ruleFailed } from './conclave/rule-failed.ts';
+import { evenDisconnected, everyPoll, slowly, type FindingRule, type ScheduledRule } from './finding-rule.ts';
+import { metaLeaderless } from './meta/meta-leaderless.ts';
+import { metaNoQuorum } from './meta/meta-no-quorum.ts';
+import { assetRules } from './replicas/rules.ts';
+import { serverDown } from './servers/server-down.ts';
+import { serverDownId } from './subjects.ts';
+import { workRules } from './work/rules.ts';
 
 /**
  * The rules for a tenant of the service or of a frame, with empty memories: its streams, consumers and limits, and the outages that it

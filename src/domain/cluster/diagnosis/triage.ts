@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { keepMapIdentity } from '../../base/equality';
-import { serverName } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import { compareSeverity, severities } from './finding';
-import { maxReasonLength, type Incident, type IncidentExtent, type Triage } from './incident';
-import type { Incidents } from './incident-board';
-import { intendableCodes } from './intent';
-import { isForeseen } from './planned-stop';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { compareSeverity, severities } from './finding.ts';
+import { maxReasonLength, type Incident, type IncidentExtent, type Triage } from './incident.ts';
+import type { Incidents } from './incident-board.ts';
+import { intendableCodes } from './intent.ts';
+import { isForeseen } from './planned-stop.ts';
 
 /**
  * Decisions by the id of an incident's cause, and intents by their own. A mute outlasts its incident, so that one that

@@ -1,5 +1,5 @@
-import type { Finding } from './finding';
-import type { Incident } from './incident';
+import type { Finding } from './finding.ts';
+import type { Incident } from './incident.ts';
 
 /** For a cluster with one account: `APP / ORDERS` becomes `ORDERS`. */
 export function withoutAccount(incident: Incident, account: string): Incident {

@@ -1,7 +1,7 @@
-import type { HealthMark } from '../model/cluster-model';
-import { worstMark } from '../model/marks';
-import type { Summary } from '../model/summary';
-import { isDegraded, type ProblemCount } from './incident';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { worstMark } from '#domain/cluster/model/marks.ts';
+import type { Summary } from '#domain/cluster/model/summary.ts';
+import { isDegraded, type ProblemCount } from './incident.ts';
 
 export interface WorstState {
   readonly mark: HealthMark;

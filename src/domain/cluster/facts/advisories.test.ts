@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { fold } from '../../../testing/replay';
-import { accountId, consumerName, peerId, serverName, streamName } from '../../base/ids';
-import type { Advisory, Observation } from '../../replies/observation';
-import { maxAdvisories, maxDeletions } from './advisories';
+import { at } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { fold } from '#testing/replay.ts';
+import { accountId, consumerName, peerId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Advisory, Observation } from '#domain/replies/observation.ts';
+import { maxAdvisories, maxDeletions } from './advisories.ts';
 
 const app = accountId('APP');
 const observed = (ms: number, advisory: Advisory): Observation => ({ kind: 'advisory', at: at(ms), advisory });

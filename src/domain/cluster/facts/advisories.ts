@@ -1,7 +1,7 @@
-import { domainName, streamKey, type ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { Advisory } from '../../replies/observation';
-import type { AdvisoryFact, Alarms, ClusterFacts } from './facts';
+import { domainName, streamKey, type ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Advisory } from '#domain/replies/observation.ts';
+import type { AdvisoryFact, Alarms, ClusterFacts } from './facts.ts';
 
 /** Advisories kept for the timeline. */
 export const maxAdvisories = 512;

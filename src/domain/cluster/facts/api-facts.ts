@@ -1,13 +1,13 @@
-import { approximate, subtract } from '../../base/count';
-import type { ConsumerName, ServerName, StreamName } from '../../base/ids';
-import { serverMs, type LocalMs } from '../../base/time';
-import type { ReportedConsumer, ReportedStream } from '../../replies/jsz';
-import type { ApiReport, ListedAccount, ListedItem, ListingTimes } from '../../replies/listed';
-import type { ConnectionState } from '../../replies/observation';
-import type { GroupFacts } from '../../replies/raft';
-import type { ServerInfo } from '../../replies/server';
-import { withSightings, type PeerSightings } from './peer-sightings';
-import { unknownProcess, type Stamp } from './stamp';
+import { approximate, subtract } from '#domain/base/count.ts';
+import type { ConsumerName, ServerName, StreamName } from '#domain/base/ids.ts';
+import { serverMs, type LocalMs } from '#domain/base/time.ts';
+import type { ReportedConsumer, ReportedStream } from '#domain/replies/jsz.ts';
+import type { ApiReport, ListedAccount, ListedItem, ListingTimes } from '#domain/replies/listed.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import { withSightings, type PeerSightings } from './peer-sightings.ts';
+import { unknownProcess, type Stamp } from './stamp.ts';
 
 /** What an account's JetStream API has said, for a user who has no other source. */
 export interface ApiFacts {

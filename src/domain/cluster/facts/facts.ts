@@ -5,9 +5,9 @@ import {
   type ServerName,
   type StreamKey,
   type StreamName,
-} from '../../base/ids';
-import { localMs, type LocalMs, type ServerMs } from '../../base/time';
-import type { JszTotals } from '../../replies/jsz';
+} from '#domain/base/ids.ts';
+import { localMs, type LocalMs, type ServerMs } from '#domain/base/time.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
 import {
   shortestPeriods,
   type AccountAccess,
@@ -17,17 +17,17 @@ import {
   type PollPeriods,
   type PollRound,
   type RequestKind,
-} from '../../replies/observation';
-import type { MetaFacts } from '../../replies/raft';
-import type { ServerInfo } from '../../replies/server';
-import type { HealthzReply } from '../../replies/servers';
-import type { ServerLoad } from '../../replies/statsz';
-import type { ApiFacts } from './api-facts';
-import { noLinks, type LinkReports } from './link-reports';
-import type { AccountListing } from './listing';
-import type { StreamLookups } from './lookups';
-import { noRaftReports, type RaftReports } from './raft-reports';
-import type { Stamp } from './stamp';
+} from '#domain/replies/observation.ts';
+import type { MetaFacts } from '#domain/replies/raft.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import type { HealthzReply } from '#domain/replies/servers.ts';
+import type { ServerLoad } from '#domain/replies/statsz.ts';
+import type { ApiFacts } from './api-facts.ts';
+import { noLinks, type LinkReports } from './link-reports.ts';
+import type { AccountListing } from './listing.ts';
+import type { StreamLookups } from './lookups.ts';
+import { noRaftReports, type RaftReports } from './raft-reports.ts';
+import type { Stamp } from './stamp.ts';
 
 /**
  * All observations, folded so that order and repetition do not matter: every field is a maximum or the newest few

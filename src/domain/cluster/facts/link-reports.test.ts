@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { TestTopology } from '../../../testing/topology';
-import { accountId, serverId, serverName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import type { RouteFacts } from '../../replies/servers';
-import { emptyFacts, type ClusterFacts } from './facts';
-import { routePeersOf } from './link-reports';
-import { observe } from './observe';
+import { at } from '#testing/builders.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { accountId, serverId, serverName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { RouteFacts } from '#domain/replies/servers.ts';
+import { emptyFacts, type ClusterFacts } from './facts.ts';
+import { routePeersOf } from './link-reports.ts';
+import { observe } from './observe.ts';
 
 const n1 = serverName('n1');
 const fold = (...observations: readonly Observation[]): ClusterFacts => observations.reduce(observe, emptyFacts());

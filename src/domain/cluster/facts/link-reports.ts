@@ -1,6 +1,6 @@
-import { add, type Count } from '../../base/count';
-import type { AccountId, ClusterName, ServerId, ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
+import { add, type Count } from '#domain/base/count.ts';
+import type { AccountId, ClusterName, ServerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type {
   GatewayFacts,
   GatewayzReply,
@@ -8,8 +8,8 @@ import type {
   LeafzReply,
   RouteFacts,
   RoutezReply,
-} from '../../replies/servers';
-import { isNewer, newestFew, stampOf, type Stamp } from './stamp';
+} from '#domain/replies/servers.ts';
+import { isNewer, newestFew, stampOf, type Stamp } from './stamp.ts';
 
 /** Each server's latest report, by its own clock, on its connections to other servers. */
 export interface LinkReports {

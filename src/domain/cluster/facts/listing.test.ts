@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aConsumer, at, streamConfig, streamState } from '../../../testing/builders';
-import { accountId, consumerName, serverId, serverName, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import type { AccountDetail, ReportedConsumerConfig, ReportedStream } from '../../replies/jsz';
-import { emptyServer, type ServerFacts } from './facts';
-import { currentListing, earlierPoll, insertListing, latestResponses, type AccountListing } from './listing';
-import type { Stamp } from './stamp';
+import { aConsumer, at, streamConfig, streamState } from '#testing/builders.ts';
+import { accountId, consumerName, serverId, serverName, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { AccountDetail, ReportedConsumerConfig, ReportedStream } from '#domain/replies/jsz.ts';
+import { emptyServer, type ServerFacts } from './facts.ts';
+import { currentListing, earlierPoll, insertListing, latestResponses, type AccountListing } from './listing.ts';
+import type { Stamp } from './stamp.ts';
 
 const app = accountId('APP');
 const orders = streamName('ORDERS');

@@ -1,17 +1,17 @@
-import type { Count } from '../../base/count';
-import { deepEqual, keepIdentity } from '../../base/equality';
-import type { AccountId, StreamName } from '../../base/ids';
-import type { ServerMs } from '../../base/time';
+import type { Count } from '#domain/base/count.ts';
+import { deepEqual, keepIdentity } from '#domain/base/equality.ts';
+import type { AccountId, StreamName } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
 import type {
   AccountDetail,
   ReportedConsumer,
   ReportedStream,
   ReportedStreamConfig,
   StreamState,
-} from '../../replies/jsz';
-import type { ServerFacts } from './facts';
-import { sameState } from './same-state';
-import { clearlyLater, compareStamps, isNewer, newestFew, type Stamp } from './stamp';
+} from '#domain/replies/jsz.ts';
+import type { ServerFacts } from './facts.ts';
+import { sameState } from './same-state.ts';
+import { clearlyLater, compareStamps, isNewer, newestFew, type Stamp } from './stamp.ts';
 
 /** One server's report on one account's streams. A stream that it omits has no replica there. */
 export interface StreamListing {

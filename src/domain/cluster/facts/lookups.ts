@@ -1,8 +1,8 @@
-import type { ConsumerName, StreamKey } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { ReportedConsumer } from '../../replies/jsz';
-import type { ConsumerLookup } from '../../replies/listed';
-import { nextAsset, type ListedAsset, type ServerInfos } from './api-facts';
+import type { ConsumerName, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import type { ConsumerLookup } from '#domain/replies/listed.ts';
+import { nextAsset, type ListedAsset, type ServerInfos } from './api-facts.ts';
 
 /** What is known of a stream's consumers from requests of their own. */
 export interface StreamLookups {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { history } from '../../../testing/arbitrary';
-import { aCluster, at, live } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { fold } from '../../../testing/replay';
-import { accountId, peerId, serverName, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { maxAdvisories } from './advisories';
-import { emptyFacts, lastSeenAt } from './facts';
-import { currentListing, latestResponses } from './listing';
-import { maxRounds, observe } from './observe';
+import { history } from '#testing/arbitrary.ts';
+import { aCluster, at, live } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { fold } from '#testing/replay.ts';
+import { accountId, peerId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { maxAdvisories } from './advisories.ts';
+import { emptyFacts, lastSeenAt } from './facts.ts';
+import { currentListing, latestResponses } from './listing.ts';
+import { maxRounds, observe } from './observe.ts';
 
 const app = accountId('APP');
 const orders = streamName('ORDERS');

@@ -1,14 +1,14 @@
-import { assertNever } from '../../../lib/invariant';
-import { streamPlace, type AccountId, type ServerName, type StreamName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { ConsumerLookup } from '../../replies/listed';
-import type { ConnectionState, Observation, PollRound } from '../../replies/observation';
-import { foldAdvisory } from './advisories';
-import { foldApi } from './api-facts';
-import { emptyServer, type AccountFacts, type ClusterFacts, type ServerFacts } from './facts';
-import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-reports';
-import { foldLookup } from './lookups';
-import { foldRaft } from './raft-reports';
+import { assertNever } from '#lib/invariant.ts';
+import { streamPlace, type AccountId, type ServerName, type StreamName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ConsumerLookup } from '#domain/replies/listed.ts';
+import type { ConnectionState, Observation, PollRound } from '#domain/replies/observation.ts';
+import { foldAdvisory } from './advisories.ts';
+import { foldApi } from './api-facts.ts';
+import { emptyServer, type AccountFacts, type ClusterFacts, type ServerFacts } from './facts.ts';
+import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-reports.ts';
+import { foldLookup } from './lookups.ts';
+import { foldRaft } from './raft-reports.ts';
 import {
   foldAccountDetails,
   foldAccountPlacement,
@@ -20,7 +20,7 @@ import {
   foldReply,
   foldSignOfLife,
   foldStatsz,
-} from './server';
+} from './server.ts';
 
 /** Polls kept per request: enough to distinguish one miss from several. */
 export const maxRounds = 8;

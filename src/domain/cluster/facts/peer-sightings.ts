@@ -1,7 +1,7 @@
-import type { ClusterName, ServerName } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { ReportedStream } from '../../replies/jsz';
-import type { ListedItem } from '../../replies/listed';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import type { ListedItem } from '#domain/replies/listed.ts';
 
 /** What the leaders of an account's streams say of each server. */
 export type PeerSightings = ReadonlyMap<ServerName, PeerSighting>;

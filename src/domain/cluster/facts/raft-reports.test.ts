@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { raftNode, raftzObservation } from '../../../testing/raft-log';
-import { fold } from '../../../testing/replay';
-import { accountId, serverName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { maxRaftReports, raftKey } from './raft-reports';
+import { aCluster, at } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { raftNode, raftzObservation } from '#testing/raft-log.ts';
+import { fold } from '#testing/replay.ts';
+import { accountId, serverName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { maxRaftReports, raftKey } from './raft-reports.ts';
 
 const cluster = aCluster().withServers('n1', 'n2');
 const word = (server: string, ms: number, stream: string, committed = ms): Observation =>

@@ -1,7 +1,7 @@
-import type { AccountId, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { RaftNode, RaftzReply } from '../../replies/raftz';
-import { compareStamps, isNewer, stampOf, type Stamp } from './stamp';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { RaftNode, RaftzReply } from '#domain/replies/raftz.ts';
+import { compareStamps, isNewer, stampOf, type Stamp } from './stamp.ts';
 
 /** Each server's latest report on the polled Raft groups, by {@link raftKey}. */
 export type RaftReports = ReadonlyMap<ServerName, ReadonlyMap<string, RaftReport>>;

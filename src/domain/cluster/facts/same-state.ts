@@ -1,4 +1,4 @@
-import type { StreamState } from '../../replies/jsz';
+import type { StreamState } from '#domain/replies/jsz.ts';
 
 // Compares field by field because it runs for every replica of every stream: three times as fast as `deepEqual`.
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { fold } from '../../../testing/replay';
-import { accountId, serverName, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { domainOf, lastSeenAt } from './facts';
+import { aCluster, at } from '#testing/builders.ts';
+import { fold } from '#testing/replay.ts';
+import { accountId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { domainOf, lastSeenAt } from './facts.ts';
 
 const n1 = serverName('n1');
 const app = accountId('APP');

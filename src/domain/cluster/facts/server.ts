@@ -1,13 +1,13 @@
-import type { AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { AccountDetail, JszReply } from '../../replies/jsz';
-import type { Departure, PollRound } from '../../replies/observation';
-import type { ServerInfo } from '../../replies/server';
-import type { HealthzReply } from '../../replies/servers';
-import type { StatszReply } from '../../replies/statsz';
-import type { ServerFacts } from './facts';
-import { insertListing, keepDetails, type AccountListing, type ConfigPool } from './listing';
-import { isNewer, newestTwo, stampOf } from './stamp';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { AccountDetail, JszReply } from '#domain/replies/jsz.ts';
+import type { Departure, PollRound } from '#domain/replies/observation.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
+import type { HealthzReply } from '#domain/replies/servers.ts';
+import type { StatszReply } from '#domain/replies/statsz.ts';
+import type { ServerFacts } from './facts.ts';
+import { insertListing, keepDetails, type AccountListing, type ConfigPool } from './listing.ts';
+import { isNewer, newestTwo, stampOf } from './stamp.ts';
 
 /** Folds in a STATSZ reply or broadcast. */
 export function foldStatsz(server: ServerFacts, reply: StatszReply, at: LocalMs): ServerFacts {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { serverId } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import { compareStamps, isNewer, newestTwo, stampOf, type Stamp } from './stamp';
+import { aCluster, at } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { serverId } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { compareStamps, isNewer, newestTwo, stampOf, type Stamp } from './stamp.ts';
 
 const stamp = (time: number, seq = 0, received = 0, id = 'run1'): Stamp => ({
   id: serverId(id),

@@ -1,6 +1,6 @@
-import { serverId, type ServerId } from '../../base/ids';
-import { localMs, serverMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
-import type { ServerInfo } from '../../replies/server';
+import { serverId, type ServerId } from '#domain/base/ids.ts';
+import { localMs, serverMs, type DurationMs, type LocalMs, type ServerMs } from '#domain/base/time.ts';
+import type { ServerInfo } from '#domain/replies/server.ts';
 
 /** When a server sent a message, by its own clock and counter, and when it was received. */
 export interface Stamp {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { accountId } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { assemble } from '../assembly/assemble';
-import { tenantInventory } from '../inventory/tenant-inventory';
-import { tenantFacts } from './tenant-facts';
+import { aCluster, at } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { accountId } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { tenantInventory } from '#domain/cluster/inventory/tenant-inventory.ts';
+import { tenantFacts } from './tenant-facts.ts';
 
 const servers = ['n1', 'n2', 'n3'];
 const cluster = aCluster()

@@ -1,12 +1,12 @@
-import { groupedOnce } from '../../../lib/grouped-once';
-import { streamPlace, type AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { PollRound, RequestKind } from '../../replies/observation';
-import type { MetaFacts, PeerFacts } from '../../replies/raft';
-import type { ApiFacts } from './api-facts';
-import type { AccountFacts, ClusterFacts, ServerFacts } from './facts';
-import { noLinks } from './link-reports';
-import { noRaftReports } from './raft-reports';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import { streamPlace, type AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PollRound, RequestKind } from '#domain/replies/observation.ts';
+import type { MetaFacts, PeerFacts } from '#domain/replies/raft.ts';
+import type { ApiFacts } from './api-facts.ts';
+import type { AccountFacts, ClusterFacts, ServerFacts } from './facts.ts';
+import { noLinks } from './link-reports.ts';
+import { noRaftReports } from './raft-reports.ts';
 
 /*
  * An allow-list: nothing here copies an object with a spread, so a field that is added to the facts does not compile

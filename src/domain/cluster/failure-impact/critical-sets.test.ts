@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { anyScenario } from '../../../testing/arbitrary';
-import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
-import { anyLargeCluster, rowsOf, smallestStoppingSets, subsetsUpTo } from '../../../testing/failure-impact';
-import { fc, test, tries } from '../../../testing/property';
-import { fold, modelOf, Replay } from '../../../testing/replay';
-import type { ServerName } from '../../base/ids';
-import { advanceModel, initialModelState } from '../assembly/model-state';
-import { emptyInventory } from '../inventory/inventory';
-import { isReplicated } from '../model/votes';
-import type { CriticalSet } from './critical-sets';
-import { failureImpactOf, type FailureImpactCluster } from './failure-impact';
+import { anyScenario } from '#testing/arbitrary.ts';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { anyLargeCluster, rowsOf, smallestStoppingSets, subsetsUpTo } from '#testing/failure-impact.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { fold, modelOf, Replay } from '#testing/replay.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { advanceModel, initialModelState } from '#domain/cluster/assembly/model-state.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { isReplicated } from '#domain/cluster/model/votes.ts';
+import type { CriticalSet } from './critical-sets.ts';
+import { failureImpactOf, type FailureImpactCluster } from './failure-impact.ts';
 
 const all = 10_000;
 const text = (names: readonly string[]) => names.join(' ');

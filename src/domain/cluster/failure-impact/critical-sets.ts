@@ -1,11 +1,11 @@
-import { mapInSteps, type Steps } from '../../../lib/steps';
-import { streamVote } from '../model/votes';
-import type { DomainName, ServerName } from '../../base/ids';
-import type { StreamModel } from '../model/cluster-model';
-import { failureGroups, type FailureGroup } from '../model/failure-groups';
-import { metaFailureGroups } from '../model/resilience';
-import { stopsWithout } from '../model/usable-votes';
-import type { FailureImpactCluster } from './failure-impact';
+import { mapInSteps, type Steps } from '#lib/steps.ts';
+import { streamVote } from '#domain/cluster/model/votes.ts';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { failureGroups, type FailureGroup } from '#domain/cluster/model/failure-groups.ts';
+import { metaFailureGroups } from '#domain/cluster/model/resilience.ts';
+import { stopsWithout } from '#domain/cluster/model/usable-votes.ts';
+import type { FailureImpactCluster } from './failure-impact.ts';
 
 /** A minimal set of servers whose joint failure stops something. */
 export interface CriticalSet {

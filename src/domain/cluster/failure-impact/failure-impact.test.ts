@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { anyScenario } from '../../../testing/arbitrary';
-import { aCluster, aConsumer, at, live, type TestCluster } from '../../../testing/builders';
-import { rowsOf, subsetsUpTo } from '../../../testing/failure-impact';
-import { fc, test, tries } from '../../../testing/property';
-import { fold, modelOf, Replay } from '../../../testing/replay';
-import { accountId, serverName, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { advanceModel } from '../assembly/model-state';
-import type { StreamModel } from '../model/cluster-model';
-import { failureImpactOf, storedTotals } from './failure-impact';
+import { anyScenario } from '#testing/arbitrary.ts';
+import { aCluster, aConsumer, at, live, type TestCluster } from '#testing/builders.ts';
+import { rowsOf, subsetsUpTo } from '#testing/failure-impact.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { fold, modelOf, Replay } from '#testing/replay.ts';
+import { accountId, serverName, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { advanceModel } from '#domain/cluster/assembly/model-state.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { failureImpactOf, storedTotals } from './failure-impact.ts';
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name).sort();
 const servers = (...list: readonly string[]) => list.map(serverName);

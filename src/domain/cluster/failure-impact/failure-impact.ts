@@ -1,11 +1,17 @@
-import { add, type Count } from '../../base/count';
-import type { DomainName, ServerName, StreamKey } from '../../base/ids';
-import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../model/cluster-model';
-import { isInService } from '../model/presence';
-import { isUnreported } from '../model/replica-size';
-import { stopsWithout, usableVotes, type Voters } from '../model/usable-votes';
-import { consumerVote, isReplicated, metaVote, streamVote } from '../model/votes';
-import type { Quorum } from '../raft/quorum';
+import { add, type Count } from '#domain/base/count.ts';
+import type { DomainName, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type {
+  ConsumerModel,
+  MetaGroup,
+  ReplicaModel,
+  ServerModel,
+  StreamModel,
+} from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { isUnreported } from '#domain/cluster/model/replica-size.ts';
+import { stopsWithout, usableVotes, type Voters } from '#domain/cluster/model/usable-votes.ts';
+import { consumerVote, isReplicated, metaVote, streamVote } from '#domain/cluster/model/votes.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
 
 /** The rows to evaluate. */
 export interface FailureImpactCluster {

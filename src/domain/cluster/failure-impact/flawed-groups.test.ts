@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { assessedModel, streamIn } from '../../../testing/replay';
-import { sourcesOf } from '../../../testing/rule-sources';
-import { serverName } from '../../base/ids';
-import { flawsOf } from '../diagnosis/report/flaws';
-import { emptyFacts } from '../facts/facts';
-import type { ClusterModel } from '../model/cluster-model';
-import { usableVotes, type Cut } from '../model/usable-votes';
-import { criticalSetSteps } from './critical-sets';
-import { exposedToDamage, failureImpactOf } from './failure-impact';
+import { aCluster } from '#testing/builders.ts';
+import { assessedModel, streamIn } from '#testing/replay.ts';
+import { sourcesOf } from '#testing/rule-sources.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { flawsOf } from '#domain/cluster/diagnosis/report/flaws.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { usableVotes, type Cut } from '#domain/cluster/model/usable-votes.ts';
+import { criticalSetSteps } from './critical-sets.ts';
+import { exposedToDamage, failureImpactOf } from './failure-impact.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
 const rowsOf = ({ servers, metas, streams }: ClusterModel) => ({

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { serverName } from '../../base/ids';
-import { selectionOf, selectionText } from './selection';
+import { fc, test } from '#testing/property.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { selectionOf, selectionText } from './selection.ts';
 
 // A server name contains no whitespace, which the server's own configuration check rejects.
 const name = fc.string({ minLength: 1 }).filter((text) => !/\s/.test(text));

@@ -1,4 +1,4 @@
-import { serverName, type ServerName } from '../../base/ids';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
 
 /**
  * Encodes servers for a page address: `n1,n4`. Commas in names are escaped, so that every selection has a distinct

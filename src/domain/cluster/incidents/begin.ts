@@ -1,8 +1,8 @@
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
-import { isStuck } from '../raft/leadership';
-import { isUnavailable } from './impact';
-import type { IncidentTime } from './incident';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isStuck } from '#domain/cluster/raft/leadership.ts';
+import { isUnavailable } from './impact.ts';
+import type { IncidentTime } from './incident.ts';
 
 /** A time in which Conclave was not watching. `from` is `null` for the time before its first connection. */
 export interface UnwatchedPeriod {

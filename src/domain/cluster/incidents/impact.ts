@@ -1,10 +1,10 @@
-import type { StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { ClusterModel, MetaGroup, StreamModel } from '../model/cluster-model';
-import { conditionMark } from '../model/health';
-import { isNotResponding } from '../model/presence';
-import { isStuck } from '../raft/leadership';
-import { metaLosses, type AffectedMeta, type AffectedServer, type AffectedStream } from './incident';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, MetaGroup, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionMark } from '#domain/cluster/model/health.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isStuck } from '#domain/cluster/raft/leadership.ts';
+import { metaLosses, type AffectedMeta, type AffectedServer, type AffectedStream } from './incident.ts';
 
 /** Everything that an incident has touched so far, each at its worst. */
 export interface IncidentImpact {

@@ -1,6 +1,6 @@
-import type { Period } from '../../../lib/period';
-import type { DomainName, ServerName, StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
+import type { Period } from '#lib/period.ts';
+import type { DomainName, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
 
 /**
  * One period of trouble: from the moment that a server stopped responding, or a meta group or a stream became

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { Observation } from '../../replies/observation';
-import { isOutage } from './incident';
-import { advanceIncidents, emptyIncidentLog, incidentsOf, maxIncidents, maxNamedStreams } from './log';
-import { resumeIncidents } from './resume';
+import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { isOutage } from './incident.ts';
+import { advanceIncidents, emptyIncidentLog, incidentsOf, maxIncidents, maxNamedStreams } from './log.ts';
+import { resumeIncidents } from './resume.ts';
 
 const replicated = aCluster().withServers('n1', 'n2', 'n3').withStream('THREE', ['n1', 'n2', 'n3']);
 const healthy = replicated.withStream('ONE', ['n3']).withStream('ELSEWHERE', ['n1']);

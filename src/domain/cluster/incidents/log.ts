@@ -1,14 +1,14 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
-import { beginOf, type UnwatchedPeriod } from './begin';
-import { addImpact, hasRecovered, hasTrouble, impactOf, noImpact, type IncidentImpact } from './impact';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { beginOf, type UnwatchedPeriod } from './begin.ts';
+import { addImpact, hasRecovered, hasTrouble, impactOf, noImpact, type IncidentImpact } from './impact.ts';
 import {
   namedOnly,
   type AffectedStream,
   type AffectedStreams,
   type IncidentRecord,
   type IncidentTime,
-} from './incident';
+} from './incident.ts';
 
 /** The incidents seen so far, and what is needed to recognise the next. */
 export interface IncidentLog {

@@ -1,7 +1,7 @@
-import type { LocalMs } from '../../base/time';
-import { addImpact } from './impact';
-import type { IncidentRecord, IncidentTime } from './incident';
-import { emptyIncidentLog, maxIncidents, outOfSight, withEnded, type IncidentLog, type OpenIncident } from './log';
+import type { LocalMs } from '#domain/base/time.ts';
+import { addImpact } from './impact.ts';
+import type { IncidentRecord, IncidentTime } from './incident.ts';
+import { emptyIncidentLog, maxIncidents, outOfSight, withEnded, type IncidentLog, type OpenIncident } from './log.ts';
 
 /** What an earlier run knew, up to `watchedAt`. */
 export interface EarlierIncidents extends Pick<IncidentLog, 'ended' | 'open'> {

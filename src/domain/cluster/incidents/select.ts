@@ -1,8 +1,8 @@
-import { overlaps } from '../../../lib/period';
-import { streamPlace, type StreamKey } from '../../base/ids';
-import { streamOfPart } from '../model/cluster-part';
-import type { HistoryQuery } from '../model/history-query';
-import { extentInTime, namedOnly, type AffectedStreams, type IncidentRecord } from './incident';
+import { overlaps } from '#lib/period.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { streamOfPart } from '#domain/cluster/model/cluster-part.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { extentInTime, namedOnly, type AffectedStreams, type IncidentRecord } from './incident.ts';
 
 /** An incident as pages get it, if the query selects it. */
 export function selectIncident(

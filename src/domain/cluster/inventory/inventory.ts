@@ -1,6 +1,6 @@
-import type { AccountId, DomainName, ServerName, StreamName } from '../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
+import type { AccountId, DomainName, ServerName, StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
 
 /**
  * Every stream ever reported and not provably gone. An R1 stream on a dead server vanishes from all replies; without

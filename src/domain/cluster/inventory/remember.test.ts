@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { history } from '../../../testing/arbitrary';
-import { aCluster, at, peerRow } from '../../../testing/builders';
-import { test } from '../../../testing/property';
-import { modelOf, Replay } from '../../../testing/replay';
-import { accountId, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { blocksIn } from '../assembly/assemble';
-import { emptyInventory, type Inventory, type RememberedStream } from './inventory';
-import { isWrittenFrom, remember } from './remember';
+import { history } from '#testing/arbitrary.ts';
+import { aCluster, at, peerRow } from '#testing/builders.ts';
+import { test } from '#testing/property.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { accountId, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { blocksIn } from '#domain/cluster/assembly/assemble.ts';
+import { emptyInventory, type Inventory, type RememberedStream } from './inventory.ts';
+import { isWrittenFrom, remember } from './remember.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('L', ['n3']);
 const two = three.withStream('O', ['n2'], { account: 'OTHER' });

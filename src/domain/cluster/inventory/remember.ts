@@ -1,8 +1,8 @@
-import { keepIdentity } from '../../base/equality';
-import type { ServerName, StreamName } from '../../base/ids';
-import type { ReportedStreamConfig } from '../../replies/jsz';
-import type { StreamModel } from '../model/cluster-model';
-import type { BlockKey, Inventory, RememberedStream } from './inventory';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { ServerName, StreamName } from '#domain/base/ids.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { BlockKey, Inventory, RememberedStream } from './inventory.ts';
 
 type RememberedBlock = ReadonlyMap<StreamName, RememberedStream>;
 type StreamsByName = ReadonlyMap<StreamName, StreamModel>;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { history } from '../../../testing/arbitrary';
-import { aCluster } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { Replay } from '../../../testing/replay';
-import { emptyInventory } from './inventory';
-import { restoreInventory, storeInventory } from './stored';
+import { history } from '#testing/arbitrary.ts';
+import { aCluster } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { Replay } from '#testing/replay.ts';
+import { emptyInventory } from './inventory.ts';
+import { restoreInventory, storeInventory } from './stored.ts';
 
 describe('a stored inventory', () => {
   test.prop([history])('round-trips through JSON', (polls) => {

@@ -1,8 +1,15 @@
 import * as v from 'valibot';
-import { count, type Count } from '../../base/count';
-import { accountId, domainName, serverName, streamName, type StreamName } from '../../base/ids';
-import { localMs, serverMs } from '../../base/time';
-import { blockKey, emptyInventory, streamsIn, type BlockKey, type Inventory, type RememberedStream } from './inventory';
+import { count, type Count } from '#domain/base/count.ts';
+import { accountId, domainName, serverName, streamName, type StreamName } from '#domain/base/ids.ts';
+import { localMs, serverMs } from '#domain/base/time.ts';
+import {
+  blockKey,
+  emptyInventory,
+  streamsIn,
+  type BlockKey,
+  type Inventory,
+  type RememberedStream,
+} from './inventory.ts';
 
 /** Incremented on every incompatible change; other versions are not read. */
 export const storedVersion = 1;

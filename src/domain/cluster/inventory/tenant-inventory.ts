@@ -1,6 +1,6 @@
-import { groupedOnce } from '../../../lib/grouped-once';
-import type { AccountId } from '../../base/ids';
-import type { Inventory } from './inventory';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { Inventory } from './inventory.ts';
 
 const blocksIn = groupedOnce(
   ({ blocks }: Inventory) => blocks,

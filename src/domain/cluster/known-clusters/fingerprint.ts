@@ -1,7 +1,11 @@
-import type { ClusterName, DomainName, ServerId } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ClusterModel, ServerModel } from '../model/cluster-model';
-import { deploymentClusters, deploymentServers, serversOfLargestDomain } from '../model/deployment-name';
+import type { ClusterName, DomainName, ServerId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import {
+  deploymentClusters,
+  deploymentServers,
+  serversOfLargestDomain,
+} from '#domain/cluster/model/deployment-name.ts';
 
 /** What identifies a cluster, taken from one model. */
 export interface ClusterFingerprint {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import { localMs } from '../../base/time';
-import type { Inventory } from '../inventory/inventory';
-import { fingerprintOf, type ConnectionEpoch } from './fingerprint';
-import { identifyCluster } from './identify-cluster';
-import { clustersToEvict, newKnownCluster, updateKnownCluster, type KnownCluster } from './known-cluster';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { fingerprintOf, type ConnectionEpoch } from './fingerprint.ts';
+import { identifyCluster } from './identify-cluster.ts';
+import { clustersToEvict, newKnownCluster, updateKnownCluster, type KnownCluster } from './known-cluster.ts';
 
 const login: ConnectionEpoch = { since: at(-1), first: true };
 const hour = 3_600_000;

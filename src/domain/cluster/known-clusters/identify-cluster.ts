@@ -1,8 +1,8 @@
-import { streamKey } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import { streamsIn, type Inventory, type RememberedStream } from '../inventory/inventory';
-import type { ClusterFingerprint } from './fingerprint';
-import { latestCluster, type KnownCluster } from './known-cluster';
+import { streamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { streamsIn, type Inventory, type RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterFingerprint } from './fingerprint.ts';
+import { latestCluster, type KnownCluster } from './known-cluster.ts';
 
 /** `open`: undecided until more streams are known, from this cluster or from the `unread` stores. */
 export type ClusterIdentification =

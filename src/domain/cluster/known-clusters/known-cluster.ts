@@ -1,6 +1,6 @@
-import type { ClusterName, ServerId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { ClusterFingerprint } from './fingerprint';
+import type { ClusterName, ServerId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterFingerprint } from './fingerprint.ts';
 
 /** What is stored to recognise a cluster. Names, addresses and peer ids are not enough: two clusters may share them. */
 export interface KnownCluster {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import type { Inventory } from '../inventory/inventory';
-import { inheritLegacyInventory } from './legacy-inventory';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import type { Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { inheritLegacyInventory } from './legacy-inventory.ts';
 
 /** Two clusters with the same server names. Each has a stream that exists only on its third server. */
 const ours = aCluster()

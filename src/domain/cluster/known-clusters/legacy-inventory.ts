@@ -1,9 +1,9 @@
-import type { ServerName } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import type { Inventory, RememberedStream } from '../inventory/inventory';
-import type { ServerModel } from '../model/cluster-model';
-import type { ClusterFingerprint } from './fingerprint';
-import { isStillReported } from './identify-cluster';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Inventory, RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ClusterFingerprint } from './fingerprint.ts';
+import { isStillReported } from './identify-cluster.ts';
 
 /** Streams from one poll were all seen within this time (ms). */
 const onePoll: DurationMs = 15_000;

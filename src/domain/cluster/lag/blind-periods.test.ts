@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { pairsOf, valueAt } from '../../../testing/lag';
-import { fc, test } from '../../../testing/property';
-import { BlindPeriods, maxBlindPeriods, withBlindPeriods, type BlindPeriod } from './blind-periods';
-import { gap, lagSpans } from './downsample';
+import { pairsOf, valueAt } from '#testing/lag.ts';
+import { fc, test } from '#testing/property.ts';
+import { BlindPeriods, maxBlindPeriods, withBlindPeriods, type BlindPeriod } from './blind-periods.ts';
+import { gap, lagSpans } from './downsample.ts';
 
 describe('periods without data', () => {
   it('begin once and end once', () => {

@@ -1,4 +1,4 @@
-import { gap, lagSpans } from './downsample';
+import { gap, lagSpans } from './downsample.ts';
 
 /** A period without any data from the cluster (Unix time in ms); `to` is `null` while it lasts. */
 export interface BlindPeriod {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { lagBoard, maxLagRows, worstFirst } from './board';
-import { LagHistory } from './history';
-import { toStaleLagBoard } from './stale-lag-board';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { lagBoard, maxLagRows, worstFirst } from './board.ts';
+import { LagHistory } from './history.ts';
+import { toStaleLagBoard } from './stale-lag-board.ts';
 
 const lag = { lag: 5, current: false };
 

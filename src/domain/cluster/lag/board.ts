@@ -1,10 +1,10 @@
-import { approximate } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import { localMs } from '../../base/time';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
-import { lagSpans } from './downsample';
-import type { LagHistory } from './history';
-import type { LagBoard, LagRow } from './lag-model';
+import { approximate } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { lagSpans } from './downsample.ts';
+import type { LagHistory } from './history.ts';
+import type { LagBoard, LagRow } from './lag-model.ts';
 
 export const maxLagRows = 200;
 

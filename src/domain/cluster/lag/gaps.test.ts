@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { valueAt } from '../../../testing/lag';
-import { fc, test } from '../../../testing/property';
-import { gap } from './downsample';
-import { gapsOf } from './gaps';
+import { valueAt } from '#testing/lag.ts';
+import { fc, test } from '#testing/property.ts';
+import { gap } from './downsample.ts';
+import { gapsOf } from './gaps.ts';
 
 const series = (...points: readonly (readonly [number, number])[]) => ({
   times: Float64Array.from(points, ([at]) => at),

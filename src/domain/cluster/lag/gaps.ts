@@ -1,6 +1,6 @@
-import { gap } from './downsample';
-import type { LagSeries } from './lag-model';
-import type { SampleWindow } from './sample';
+import { gap } from './downsample.ts';
+import type { LagSeries } from './lag-model.ts';
+import type { SampleWindow } from './sample.ts';
 
 /** A period in which a replica's lag was unknown (Unix time in ms). */
 export interface LagGap {

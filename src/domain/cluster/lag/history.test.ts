@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { anyScenario } from '../../../testing/arbitrary';
-import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
-import { historyOf, pairsOf, valueAt } from '../../../testing/lag';
-import { fc, test, tries } from '../../../testing/property';
-import { Replay } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import type { ConnectionState, Observation } from '../../replies/observation';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { gap } from './downsample';
-import { LagHistory, lagValueOf } from './history';
-import { readSeries } from './read';
+import { anyScenario } from '#testing/arbitrary.ts';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { historyOf, pairsOf, valueAt } from '#testing/lag.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { Replay } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ConnectionState, Observation } from '#domain/replies/observation.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { gap } from './downsample.ts';
+import { LagHistory, lagValueOf } from './history.ts';
+import { readSeries } from './read.ts';
 
 const late = { n3: peerRow('n3', { lag: 5, current: false }) };
 

@@ -1,16 +1,16 @@
-import { approximate } from '../../base/count';
-import type { ServerName, StreamKey } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import { blocksIn } from '../assembly/assemble';
-import { blockKey, type BlockKey } from '../inventory/inventory';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
-import { maxAgeOf } from '../model/poll-age';
-import { maxReplySpread } from '../raft/replica-status';
-import type { StoreStatus } from '../raft/store-status';
-import { BlindPeriods, type BlindPeriod } from './blind-periods';
-import { gap } from './downsample';
-import type { LagSeriesBuffer } from './series';
-import { lagBudget, SeriesStore, type LagMemoryUsage } from './store';
+import { approximate } from '#domain/base/count.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { blocksIn } from '#domain/cluster/assembly/assemble.ts';
+import { blockKey, type BlockKey } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
+import { maxReplySpread } from '#domain/cluster/raft/replica-status.ts';
+import type { StoreStatus } from '#domain/cluster/raft/store-status.ts';
+import { BlindPeriods, type BlindPeriod } from './blind-periods.ts';
+import { gap } from './downsample.ts';
+import type { LagSeriesBuffer } from './series.ts';
+import { lagBudget, SeriesStore, type LagMemoryUsage } from './store.ts';
 
 /** A model arrives at least once a second, so a longer pause means that Conclave was not running. */
 const pause: DurationMs = 10_000;

@@ -1,9 +1,9 @@
-import type { AccountId, DomainName, ServerName, StreamKey, StreamName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
-import type { LogStatus } from '../raft/replica-status';
-import type { StoreStatus } from '../raft/store-status';
-import type { LagMemoryUsage } from './store';
+import type { AccountId, DomainName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { HealthMark, Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import type { LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { StoreStatus } from '#domain/cluster/raft/store-status.ts';
+import type { LagMemoryUsage } from './store.ts';
 
 /** All replicas that lag now or did within the last hour, worst first. */
 export interface LagBoard {

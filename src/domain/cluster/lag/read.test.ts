@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster, at, peerRow } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import { LagHistory } from './history';
-import { readSeries, seriesVersion } from './read';
+import { aCluster, at, peerRow } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { LagHistory } from './history.ts';
+import { readSeries, seriesVersion } from './read.ts';
 
 const n3 = serverName('n3');
 const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);

@@ -1,8 +1,8 @@
-import type { ServerName } from '../../base/ids';
-import type { StreamModel } from '../model/cluster-model';
-import { withBlindPeriods } from './blind-periods';
-import { lagValueOf, type LagHistory } from './history';
-import type { LagSeries } from './lag-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { withBlindPeriods } from './blind-periods.ts';
+import { lagValueOf, type LagHistory } from './history.ts';
+import type { LagSeries } from './lag-model.ts';
 
 const nothing = new Float64Array(0);
 

@@ -1,5 +1,5 @@
-import { gap } from './downsample';
-import type { LagSeries } from './lag-model';
+import { gap } from './downsample.ts';
+import type { LagSeries } from './lag-model.ts';
 
 /** A time range (Unix time in ms), drawn in `steps` steps. */
 export interface SampleWindow {

@@ -1,10 +1,10 @@
-import type { ServerName, StreamKey } from '../../base/ids';
-import { localMs, type LocalMs } from '../../base/time';
-import type { StreamModel } from '../model/cluster-model';
-import type { BlindPeriod } from './blind-periods';
-import { gap } from './downsample';
-import { lagValueOf, type InSyncReplicas, type LagHistory } from './history';
-import type { LagSeriesBuffer } from './series';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { BlindPeriod } from './blind-periods.ts';
+import { gap } from './downsample.ts';
+import { lagValueOf, type InSyncReplicas, type LagHistory } from './history.ts';
+import type { LagSeriesBuffer } from './series.ts';
 
 /** A lag history as plain data. */
 export interface SavedLag {

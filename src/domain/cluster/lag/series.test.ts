@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { pairsOf, valueAt, type LagPoints } from '../../../testing/lag';
-import { fc, test } from '../../../testing/property';
-import { gap, lagSpans } from './downsample';
-import { LagSeriesBuffer } from './series';
+import { pairsOf, valueAt, type LagPoints } from '#testing/lag.ts';
+import { fc, test } from '#testing/property.ts';
+import { gap, lagSpans } from './downsample.ts';
+import { LagSeriesBuffer } from './series.ts';
 
 function seriesOf(...points: readonly (readonly [number, number])[]): LagSeriesBuffer {
   const series = new LagSeriesBuffer();

@@ -1,4 +1,4 @@
-import { gap, lagSpans, downsample } from './downsample';
+import { gap, lagSpans, downsample } from './downsample.ts';
 
 /** A series' memory cost besides its points, measured in V8 (bytes). */
 const overhead = 380;

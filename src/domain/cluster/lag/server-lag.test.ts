@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { serverName } from '../../base/ids';
-import type { ClusterModel } from '../model/cluster-model';
-import { LagHistory } from './history';
-import { lagByServer, toStaleServerLag } from './server-lag';
+import { serverName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { LagHistory } from './history.ts';
+import { lagByServer, toStaleServerLag } from './server-lag.ts';
 
 /** The lag of `n2`, which has one follower of each of these kinds. */
 function lagOf(...followers: object[]) {

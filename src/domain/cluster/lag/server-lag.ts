@@ -1,8 +1,8 @@
-import type { ServerName } from '../../base/ids';
-import { localMs, type LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
-import { messageLagOf } from './board';
-import type { LagHistory } from './history';
+import type { ServerName } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { messageLagOf } from './board.ts';
+import type { LagHistory } from './history.ts';
 
 /** The lag of the replicas that one server holds of replicated streams. */
 export interface ServerLag {

@@ -1,4 +1,4 @@
-import type { LagBoard, LagRow } from './lag-model';
+import type { LagBoard, LagRow } from './lag-model.ts';
 
 /** The board once it is no longer updated: keeps its replicas and their past values. */
 export function toStaleLagBoard(board: LagBoard): LagBoard {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { accountId, domainName, serverName, streamKey, streamName, type StreamKey } from '../../base/ids';
-import { gap, lagSpans } from './downsample';
-import { lagBudget, SeriesStore } from './store';
+import { fc, test } from '#testing/property.ts';
+import { accountId, domainName, serverName, streamKey, streamName, type StreamKey } from '#domain/base/ids.ts';
+import { gap, lagSpans } from './downsample.ts';
+import { lagBudget, SeriesStore } from './store.ts';
 
 const keyOf = (name: string | number) => streamKey(domainName(''), accountId('APP'), streamName(`S${name}`));
 const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(serverName) as [ReturnType<typeof serverName>, never, never];

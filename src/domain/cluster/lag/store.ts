@@ -1,6 +1,6 @@
-import type { ServerName, StreamKey } from '../../base/ids';
-import { lagSpans } from './downsample';
-import { LagSeriesBuffer } from './series';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { lagSpans } from './downsample.ts';
+import { LagSeriesBuffer } from './series.ts';
 
 /** The memory budget for all series, in bytes. */
 export const lagBudget = 24 * 1024 * 1024;

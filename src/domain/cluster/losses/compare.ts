@@ -1,8 +1,8 @@
-import { approximate, compare, subtract } from '../../base/count';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
-import type { StreamModel } from '../model/cluster-model';
-import type { HeldStream, Loss } from './loss';
+import { approximate, compare, subtract } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { HeldStream, Loss } from './loss.ts';
 
 /*
  * Sequences alone prove nothing, because publishers soon fill an emptied stream again. The times of its first and last

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { serverName } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import { maxStoredStreams, rememberedStream, storeStream } from '../inventory/stored';
-import type { ClusterModel } from '../model/cluster-model';
-import { isBack, isCutShort, isReported } from './compare';
-import { isHeld, keyOfHeld, lossCauses, lossCodes, lossId, type Loss } from './loss';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { maxStoredStreams, rememberedStream, storeStream } from '#domain/cluster/inventory/stored.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isBack, isCutShort, isReported } from './compare.ts';
+import { isHeld, keyOfHeld, lossCauses, lossCodes, lossId, type Loss } from './loss.ts';
 
 /** A cluster's losses, by {@link lossId}. Each function returns the same ledger if nothing changes. */
 export interface Ledger {

@@ -1,11 +1,11 @@
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { reportedStreams } from '../assembly/reports';
-import { blockKey, type Inventory, type RememberedStream } from '../inventory/inventory';
-import type { ClusterModel } from '../model/cluster-model';
-import { isReported, type Damage } from './compare';
-import { isHeld, keyOfHeld, type HeldStream, type Loss } from './loss';
-import { areStartsKnown } from './restarts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { reportedStreams } from '#domain/cluster/assembly/reports.ts';
+import { blockKey, type Inventory, type RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isReported, type Damage } from './compare.ts';
+import { isHeld, keyOfHeld, type HeldStream, type Loss } from './loss.ts';
+import { areStartsKnown } from './restarts.ts';
 import {
   advance,
   doubtAbout,
@@ -18,7 +18,7 @@ import {
   watch,
   withRestarts,
   type WatchedStream,
-} from './watched-stream';
+} from './watched-stream.ts';
 
 /** Whether a request since that time explains the damage to a stream. */
 export type DamageExplainer = (stream: StreamKey, damage: Damage, since: LocalMs) => boolean;

@@ -1,7 +1,7 @@
-import { streamKey, type DomainName, type ServerName, type StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
-import type { RememberedStream } from '../inventory/inventory';
+import { streamKey, type DomainName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
 
 /** A stream with what it held when it was last seen. */
 export type HeldStream = RememberedStream & { readonly state: StreamState };

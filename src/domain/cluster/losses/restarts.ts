@@ -1,8 +1,8 @@
-import type { ServerId, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import { unknownProcess } from '../facts/stamp';
-import type { ClusterModel, ServerModel } from '../model/cluster-model';
-import type { HeldStream } from './loss';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { unknownProcess } from '#domain/cluster/facts/stamp.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { HeldStream } from './loss.ts';
 
 /** The process that reported a stream. A tenant's own user learns no start times, only that this has changed. */
 export interface ReportingProcess {

@@ -1,6 +1,6 @@
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   damageOf,
   isCutShort,
@@ -9,9 +9,9 @@ import {
   reusesSequences,
   type Damage,
   type StreamWithState,
-} from './compare';
-import type { HeldStream, Loss } from './loss';
-import { restartedHolders, type ReportingProcess } from './restarts';
+} from './compare.ts';
+import type { HeldStream, Loss } from './loss.ts';
+import { restartedHolders, type ReportingProcess } from './restarts.ts';
 
 /** Updated in place, as there is one for every stream. */
 export interface WatchedStream {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { domainName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { arrangeMetaGroup, peerKey, respondingIn } from './arrange';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { domainName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { arrangeMetaGroup, peerKey, respondingIn } from './arrange.ts';
 
 /** A poll of the cluster, with the given tag added to each server that has one. */
 function polled(cluster: TestCluster, tags: Readonly<Record<string, string>>): readonly Observation[] {

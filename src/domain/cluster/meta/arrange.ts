@@ -1,9 +1,9 @@
-import { compareNames } from '../../../lib/compare-names';
-import type { ClusterName, ServerName } from '../../base/ids';
-import type { MetaGroup, MetaPeer, ServerModel } from '../model/cluster-model';
-import { isInService } from '../model/presence';
-import { isZoneTag } from '../model/zones';
-import { byName, grouped } from './grouping';
+import { compareNames } from '#lib/compare-names.ts';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { MetaGroup, MetaPeer, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { isZoneTag } from '#domain/cluster/model/zones.ts';
+import { byName, grouped } from './grouping.ts';
 
 /** A meta group's peers by location, with the leader separate. */
 export interface MetaArrangement {

@@ -1,4 +1,4 @@
-import { compareNames } from '../../../lib/compare-names';
+import { compareNames } from '#lib/compare-names.ts';
 
 /** Sorted by key, with empty keys last. */
 export function grouped<T, Key extends string | null>(

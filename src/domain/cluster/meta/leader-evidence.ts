@@ -1,6 +1,6 @@
-import type { PeerId, ServerName } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { MetaGroup } from '../model/cluster-model';
+import type { PeerId, ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
 
 /** Evidence of a meta group's leadership at one time, by the browser's clock. */
 export type LeaderEvidence =

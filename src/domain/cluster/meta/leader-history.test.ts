@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { at, peerOf } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { serverName, type PeerId, type ServerName } from '../../base/ids';
-import { addEvidence, maxEvidence, pollDuration, settledAfter, type LeaderEvidence } from './leader-evidence';
-import { spansOf, type LeaderSpan } from './leader-history';
+import { at, peerOf } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { serverName, type PeerId, type ServerName } from '#domain/base/ids.ts';
+import { addEvidence, maxEvidence, pollDuration, settledAfter, type LeaderEvidence } from './leader-evidence.ts';
+import { spansOf, type LeaderSpan } from './leader-history.ts';
 
 const servers = ['n1', 'n2', 'n3'];
 const names = new Map<PeerId, ServerName>(servers.map((name) => [peerOf(name), serverName(name)]));

@@ -1,6 +1,6 @@
-import type { DomainName, PeerId, ServerName } from '../../base/ids';
-import { localMs, type LocalMs } from '../../base/time';
-import { pollDuration, type LeaderEvidence } from './leader-evidence';
+import type { DomainName, PeerId, ServerName } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { pollDuration, type LeaderEvidence } from './leader-evidence.ts';
 
 /** A meta group's leaders since Conclave began to watch it: contiguous spans, oldest first. */
 export interface LeaderHistory {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { placeServers } from './places';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { placeServers } from './places.ts';
 
 const three = () => aCluster().withServers('n10', 'n2', 'n1');
 

@@ -1,8 +1,8 @@
-import type { ClusterName } from '../../base/ids';
-import type { MetaGroup, MetaPeer, ServerModel } from '../model/cluster-model';
-import { isZoneTag } from '../model/zones';
-import { peerKey } from './arrange';
-import { byName, grouped } from './grouping';
+import type { ClusterName } from '#domain/base/ids.ts';
+import type { MetaGroup, MetaPeer, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isZoneTag } from '#domain/cluster/model/zones.ts';
+import { peerKey } from './arrange.ts';
+import { byName, grouped } from './grouping.ts';
 
 /** A server, or a peer of a meta group of which only the id is known. `peer` is `null` outside the meta group. */
 export type PlacedServer =

@@ -1,8 +1,8 @@
-import { approximate, type Count, type Limit } from '../../base/count';
-import type { AccountId, DomainName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { AccountTraffic } from '../../replies/accounts';
-import type { PollFailure, ServerPoll } from './server-poll';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { AccountTraffic } from '#domain/replies/accounts.ts';
+import type { PollFailure, ServerPoll } from './server-poll.ts';
 
 /** An amount and its limit. `null`: unknown. */
 export interface Gauge {

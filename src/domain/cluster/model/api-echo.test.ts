@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { streamConfig } from '../../../testing/builders';
-import { roomInStream } from './api-echo';
-import type { StreamModel } from './cluster-model';
+import { streamConfig } from '#testing/builders.ts';
+import { roomInStream } from './api-echo.ts';
+import type { StreamModel } from './cluster-model.ts';
 
 it('a limit per subject leaves room while the messages are spread over many subjects', () => {
   const config = { ...streamConfig({ name: 'S', replicas: 1 }), maxMessagesPerSubject: 1000 };

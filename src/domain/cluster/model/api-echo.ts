@@ -1,9 +1,9 @@
-import { approximate, type Count, type Limit } from '../../base/count';
-import type { AccountId, StreamKey } from '../../base/ids';
-import { isSubset } from '../../base/subjects';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { AccountUsage } from './account-usage';
-import type { StreamModel } from './cluster-model';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import { isSubset } from '#domain/base/subjects.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { AccountUsage } from './account-usage.ts';
+import type { StreamModel } from './cluster-model.ts';
 
 /**
  * Servers publish every reply of an account's JetStream API again on this subject, whole. That is its echo.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aClient } from '../../../testing/clients';
-import { accountId } from '../../base/ids';
-import { applicationName, groupByApplication } from './applications';
+import { aClient } from '#testing/clients.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { applicationName, groupByApplication } from './applications.ts';
 
 it.each([
   ['billing@pod-7', 'billing'],

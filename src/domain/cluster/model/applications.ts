@@ -1,6 +1,6 @@
-import { add, type Count } from '../../base/count';
-import type { DurationMs } from '../../base/time';
-import { isSlow, type Client } from './client-list';
+import { add, type Count } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isSlow, type Client } from './client-list.ts';
 
 /** The characters of the suffixes that Kubernetes generates. */
 const generated = '[bcdfghjklmnpqrstvwxz24-9]';

@@ -1,5 +1,5 @@
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
 
 /**
  * What Conclave knows beyond the servers' reports on their Raft groups. It becomes part of the model's rows, so that every

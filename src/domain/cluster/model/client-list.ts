@@ -1,9 +1,9 @@
-import { compare } from '../../base/count';
-import type { AccountId, ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { isToken } from '../../base/token';
-import type { ConnectionFacts } from '../../replies/servers';
-import type { ServerPoll } from './server-poll';
+import { compare } from '#domain/base/count.ts';
+import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { isToken } from '#domain/base/token.ts';
+import type { ConnectionFacts } from '#domain/replies/servers.ts';
+import type { ServerPoll } from './server-poll.ts';
 
 /** Which connections the servers are asked for. `null`: any. */
 export interface ClientQuery {

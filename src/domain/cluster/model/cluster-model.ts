@@ -1,4 +1,4 @@
-import type { Count } from '../../base/count';
+import type { Count } from '#domain/base/count.ts';
 import type {
   AccountId,
   ClusterName,
@@ -10,8 +10,8 @@ import type {
   ServerName,
   StreamKey,
   StreamName,
-} from '../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+} from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
 import type {
   ConsumerPosition,
   JszTotals,
@@ -19,7 +19,7 @@ import type {
   ReportedStreamConfig,
   SourceFacts,
   StreamState,
-} from '../../replies/jsz';
+} from '#domain/replies/jsz.ts';
 import type {
   AccountAccess,
   ConnectionState,
@@ -27,19 +27,19 @@ import type {
   PollPeriods,
   RequestKind,
   Undecodable,
-} from '../../replies/observation';
-import type { DesiredFacts, MetaSnapshot } from '../../replies/raft';
-import type { HealthError } from '../../replies/servers';
-import type { ServerLoad } from '../../replies/statsz';
-import type { Stamp } from '../facts/stamp';
-import type { Leadership } from '../raft/leadership';
-import type { Quorum } from '../raft/quorum';
-import type { ContactStatus, LogStatus } from '../raft/replica-status';
-import type { StoreStatus } from '../raft/store-status';
-import type { ReplicaAssessment, ServerAssessment } from './assessment';
-import type { DeliveryStatus } from './delivery';
-import type { IntakeStatus, StreamHealth } from './health';
-import type { Summary } from './summary';
+} from '#domain/replies/observation.ts';
+import type { DesiredFacts, MetaSnapshot } from '#domain/replies/raft.ts';
+import type { HealthError } from '#domain/replies/servers.ts';
+import type { ServerLoad } from '#domain/replies/statsz.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { Leadership } from '#domain/cluster/raft/leadership.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import type { ContactStatus, LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { StoreStatus } from '#domain/cluster/raft/store-status.ts';
+import type { ReplicaAssessment, ServerAssessment } from './assessment.ts';
+import type { DeliveryStatus } from './delivery.ts';
+import type { IntakeStatus, StreamHealth } from './health.ts';
+import type { Summary } from './summary.ts';
 
 /** The model of the cluster. Immutable; unchanged objects keep their identity between assemblies. */
 export interface ClusterModel {

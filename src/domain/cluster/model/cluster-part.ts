@@ -1,4 +1,4 @@
-import { consumerPlace, type ConsumerKey, type DomainName, type ServerName, type StreamKey } from '../../base/ids';
+import { consumerPlace, type ConsumerKey, type DomainName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
 
 /** Something in a cluster that has a page of its own. */
 export type ClusterPart =

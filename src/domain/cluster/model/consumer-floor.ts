@@ -1,5 +1,5 @@
-import { max, type Count } from '../../base/count';
-import type { ConsumerModel } from './cluster-model';
+import { max, type Count } from '#domain/base/count.ts';
+import type { ConsumerModel } from './cluster-model.ts';
 
 /** The stream sequence up to which a consumer has nothing left to process. `null`: its report does not tell. */
 export function floorOf({ config, ackPending, ackFloor, delivered }: ConsumerModel): Count | null {

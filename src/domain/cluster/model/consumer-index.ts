@@ -1,7 +1,7 @@
-import { oncePer } from '../../../lib/once-per';
-import { consumerPlace, type ConsumerKey, type StreamKey } from '../../base/ids';
-import type { ClusterModel, ConsumerModel, ConsumerSet } from './cluster-model';
-import { fewConsumers } from './stream-consumers';
+import { oncePer } from '#lib/once-per.ts';
+import { consumerPlace, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel, ConsumerModel, ConsumerSet } from './cluster-model.ts';
+import { fewConsumers } from './stream-consumers.ts';
 
 /** A stream's consumers by key. The same map for the same rows. */
 export const consumersByKey = oncePer((rows: ConsumerSet['rows']): ReadonlyMap<ConsumerKey, ConsumerModel> => {

@@ -1,6 +1,6 @@
-import type { DurationMs, ServerMs } from '../../base/time';
-import type { ReportedConsumerConfig } from '../../replies/jsz';
-import type { ConsumerModel } from './cluster-model';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import type { ConsumerModel } from './cluster-model.ts';
 
 /* What a consumer's configuration plans for. */
 

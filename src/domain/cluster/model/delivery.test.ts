@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aConsumer } from '../../../testing/builders';
-import { serverMs } from '../../base/time';
-import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
-import { deliveryOf, type DeliveryStatus } from './delivery';
+import { aConsumer } from '#testing/builders.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { ReportedConsumer, ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import { deliveryOf, type DeliveryStatus } from './delivery.ts';
 
 const config: ReportedConsumerConfig = {
   durable: true,

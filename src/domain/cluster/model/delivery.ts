@@ -1,7 +1,7 @@
-import { compare, type Count } from '../../base/count';
-import type { DurationMs, ServerMs } from '../../base/time';
-import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
-import { isMqttSession } from './consumer-plan';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { ReportedConsumer, ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import { isMqttSession } from './consumer-plan.ts';
 
 /** Whether messages reach a consumer's clients. */
 export type DeliveryStatus =

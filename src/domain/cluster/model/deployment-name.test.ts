@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { clusterName, domainName } from '../../base/ids';
-import { deploymentName, serversOfLargestDomain } from './deployment-name';
+import { clusterName, domainName } from '#domain/base/ids.ts';
+import { deploymentName, serversOfLargestDomain } from './deployment-name.ts';
 
 const servers = (cluster: string | null, count: number, domain = '', jetstream: boolean | null = true) =>
   Array.from({ length: count }, () => ({

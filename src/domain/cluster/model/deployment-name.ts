@@ -1,5 +1,5 @@
-import type { ClusterName } from '../../base/ids';
-import type { ServerModel } from './cluster-model';
+import type { ClusterName } from '#domain/base/ids.ts';
+import type { ServerModel } from './cluster-model.ts';
 
 type Named = Pick<ServerModel, 'cluster' | 'domain' | 'jetstream' | 'isConnected'>;
 

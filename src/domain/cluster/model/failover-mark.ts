@@ -1,6 +1,6 @@
-import { isRecord } from '../../../lib/is-record';
-import { accountId, domainName, streamKey, streamName, streamPlace, type StreamKey } from '../../base/ids';
-import { serverMs, type ServerMs } from '../../base/time';
+import { isRecord } from '#lib/is-record.ts';
+import { accountId, domainName, streamKey, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { serverMs, type ServerMs } from '#domain/base/time.ts';
 
 /** What a failover notes in the metadata of the mirror that it promotes, so that any session can tell what happened. */
 export interface FailoverMark {

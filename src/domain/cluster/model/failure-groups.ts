@@ -1,6 +1,6 @@
-import type { StreamModel } from './cluster-model';
-import { spareVotes, type Voters } from './usable-votes';
-import { isReplicated, streamVote } from './votes';
+import type { StreamModel } from './cluster-model.ts';
+import { spareVotes, type Voters } from './usable-votes.ts';
+import { isReplicated, streamVote } from './votes.ts';
 
 /** Available streams that the same server failures would stop. Among 10,000 streams, many share their servers. */
 export interface FailureGroup extends Voters {

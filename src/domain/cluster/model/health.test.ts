@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, streamConfig, streamState } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { SourceFacts } from '../../replies/jsz';
-import { conditionMark, conditionOf, conditions, intakeOf, type IntakeStatus } from './health';
+import { aCluster, at, streamConfig, streamState } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { SourceFacts } from '#domain/replies/jsz.ts';
+import { conditionMark, conditionOf, conditions, intakeOf, type IntakeStatus } from './health.ts';
 
 const config = streamConfig({ name: 'S', replicas: 3 });
 const state = { ...streamState(100), messages: 100, bytes: 10_000 };

@@ -1,10 +1,10 @@
-import { add, approximate, compare, type Count, type Limit } from '../../base/count';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ReportedStreamConfig, SourceFacts, StreamState } from '../../replies/jsz';
-import { isStuck, type Leadership } from '../raft/leadership';
-import type { Quorum } from '../raft/quorum';
-import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model';
-import { upstreamStalledAfter } from './upstream-silence';
+import { add, approximate, compare, type Count, type Limit } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ReportedStreamConfig, SourceFacts, StreamState } from '#domain/replies/jsz.ts';
+import { isStuck, type Leadership } from '#domain/cluster/raft/leadership.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model.ts';
+import { upstreamStalledAfter } from './upstream-silence.ts';
 
 /** The health of a stream's replicas. */
 export type StreamHealth =

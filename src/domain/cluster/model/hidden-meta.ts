@@ -1,6 +1,6 @@
-import type { DomainName } from '../../base/ids';
-import type { ClusterModel } from './cluster-model';
-import { isResponding } from './presence';
+import type { DomainName } from '#domain/base/ids.ts';
+import type { ClusterModel } from './cluster-model.ts';
+import { isResponding } from './presence.ts';
 
 /**
  * Whether a domain's servers report streams but nothing of themselves, as they do to a tenant's own user. Only a request

@@ -1,7 +1,7 @@
-import type { Period } from '../../../lib/period';
-import type { AccountId } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import type { ClusterPart } from './cluster-part';
+import type { Period } from '#lib/period.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterPart } from './cluster-part.ts';
 
 /** How far back the service keeps charts, events and findings. */
 export const historyLength: DurationMs = 14 * 24 * 3_600_000;

@@ -1,7 +1,7 @@
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { upSinceOf, type ClusterFacts, type ServerFacts } from '../facts/facts';
-import { contactStatus } from '../raft/replica-status';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { upSinceOf, type ClusterFacts, type ServerFacts } from '#domain/cluster/facts/facts.ts';
+import { contactStatus } from '#domain/cluster/raft/replica-status.ts';
 
 /** A server that has just started is flagged offline until its first broadcast arrives (ms). */
 const startupGrace: DurationMs = 5000;

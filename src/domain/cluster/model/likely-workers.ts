@@ -1,6 +1,6 @@
-import { compare } from '../../base/count';
-import { groupByApplication, type ClientGroup } from './applications';
-import { conclaveClientName, type Client } from './client-list';
+import { compare } from '#domain/base/count.ts';
+import { groupByApplication, type ClientGroup } from './applications.ts';
+import { conclaveClientName, type Client } from './client-list.ts';
 
 /**
  * Servers do not report who pulls. A worker has a subscription and has received something, and is often named after

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { at, peerRow } from '../../../testing/builders';
-import type { PeerFacts } from '../../replies/raft';
-import { contactStatus } from '../raft/replica-status';
-import type { HealthMark, Presence } from './cluster-model';
-import { contactOf, followerMark, logFollowerMark, worstMark } from './marks';
+import { at, peerRow } from '#testing/builders.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import { contactStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { HealthMark, Presence } from './cluster-model.ts';
+import { contactOf, followerMark, logFollowerMark, worstMark } from './marks.ts';
 
 const responding: Presence = { kind: 'answering' };
 const unresponsive: Presence = { kind: 'silent', since: at(1_000), announced: null };

@@ -1,7 +1,7 @@
-import type { LocalMs } from '../../base/time';
-import type { PeerFacts } from '../../replies/raft';
-import { contactStatus, type ContactStatus, type LogStatus } from '../raft/replica-status';
-import type { HealthMark, Presence } from './cluster-model';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import { contactStatus, type ContactStatus, type LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { HealthMark, Presence } from './cluster-model.ts';
 
 /**
  * A follower's mark, from the leader's row. One that is not responding or not seen is `unknown`: not proven bad, but

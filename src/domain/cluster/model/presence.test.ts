@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf, Replay } from '../../../testing/replay';
-import type { Observation } from '../../replies/observation';
-import { serverName } from '../../base/ids';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { serverName } from '#domain/base/ids.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n3', 'n1', 'n2']).withStream('R1', ['n3']);
 const without = three.kill('n3');

@@ -1,9 +1,9 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { PollRound } from '../../replies/observation';
-import { lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
-import type { Quorum } from '../raft/quorum';
-import type { Presence } from './cluster-model';
-import { isCountedOffline, type PeerReports } from './lame-duck';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { PollRound } from '#domain/replies/observation.ts';
+import { lastSeenAt, type ClusterFacts, type ServerFacts } from '#domain/cluster/facts/facts.ts';
+import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import type { Presence } from './cluster-model.ts';
+import { isCountedOffline, type PeerReports } from './lame-duck.ts';
 
 /** After this long without a response or a poll, every server's state is unknown. Polls run every 2 s. */
 const evidenceHorizon: DurationMs = 10_000;

@@ -1,6 +1,6 @@
-import { isRecord } from '../../../lib/is-record';
-import { isClosed } from '../../base/closed-subject';
-import type { ReportedStreamConfig } from '../../replies/jsz';
+import { isRecord } from '#lib/is-record.ts';
+import { isClosed } from '#domain/base/closed-subject.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
 
 /** Labels the closed stream that a conversion leaves behind. Its value is the name of the stream that has taken over. */
 export const replacedByKey = 'conclave.replaced-by';

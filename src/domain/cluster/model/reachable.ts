@@ -1,5 +1,5 @@
-import type { AccountId } from '../../base/ids';
-import type { AccountModel } from './cluster-model';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { AccountModel } from './cluster-model.ts';
 
 /** Tells whether Conclave reaches the API of an item's account. */
 export function reachableAmong(accounts: readonly AccountModel[]): (of: { readonly account: AccountId }) => boolean {

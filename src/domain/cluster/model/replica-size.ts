@@ -1,5 +1,5 @@
-import type { Count } from '../../base/count';
-import type { ReplicaModel } from './cluster-model';
+import type { Count } from '#domain/base/count.ts';
+import type { ReplicaModel } from './cluster-model.ts';
 
 /** The bytes that a replica takes, or last took. `null`: unknown. */
 export function replicaBytes({ state, byLeader }: ReplicaModel): Count | null {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { anyScenario } from '../../../testing/arbitrary';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { anyLargeCluster, rowsOf, subsetsUpTo } from '../../../testing/failure-impact';
-import { test, tries } from '../../../testing/property';
-import { modelOf, Replay } from '../../../testing/replay';
-import { clusterName, type ServerName } from '../../base/ids';
-import { failureImpactOf, type FailureImpactCluster } from '../failure-impact/failure-impact';
-import type { ServerModel } from './cluster-model';
-import { resilience } from './resilience';
-import { isReplicated } from './votes';
-import { zoneKinds } from './zones';
+import { anyScenario } from '#testing/arbitrary.ts';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { anyLargeCluster, rowsOf, subsetsUpTo } from '#testing/failure-impact.ts';
+import { test, tries } from '#testing/property.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { clusterName, type ServerName } from '#domain/base/ids.ts';
+import { failureImpactOf, type FailureImpactCluster } from '#domain/cluster/failure-impact/failure-impact.ts';
+import type { ServerModel } from './cluster-model.ts';
+import { resilience } from './resilience.ts';
+import { isReplicated } from './votes.ts';
+import { zoneKinds } from './zones.ts';
 
 const ask = (cluster: FailureImpactCluster) => resilience({ ...cluster, streams: [cluster.streams] });
 const respondingOf = ({ servers }: FailureImpactCluster) =>

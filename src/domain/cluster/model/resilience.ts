@@ -1,10 +1,10 @@
-import type { DomainName, ServerName } from '../../base/ids';
-import type { MetaGroup, ServerModel } from './cluster-model';
-import { failureGroups, type FailureGroup, type StreamRows } from './failure-groups';
-import { isInService } from './presence';
-import { spareVotes, stopsWithout, type Voters } from './usable-votes';
-import { metaVote } from './votes';
-import { zoneKinds, type Zone } from './zones';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { MetaGroup, ServerModel } from './cluster-model.ts';
+import { failureGroups, type FailureGroup, type StreamRows } from './failure-groups.ts';
+import { isInService } from './presence.ts';
+import { spareVotes, stopsWithout, type Voters } from './usable-votes.ts';
+import { metaVote } from './votes.ts';
+import { zoneKinds, type Zone } from './zones.ts';
 
 /**
  * The further failures that the cluster tolerates; unresponsive servers count as already failed. Covers the meta groups

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { isSeenByLeader } from './seen-by-leader';
+import { at } from '#testing/builders.ts';
+import { isSeenByLeader } from './seen-by-leader.ts';
 
 const presence = { kind: 'silent', since: at(0), announced: null } as const;
 const fresh = { kind: 'fresh', age: 500 } as const;

@@ -1,6 +1,6 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ContactStatus } from '../raft/replica-status';
-import type { Presence } from './cluster-model';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ContactStatus } from '#domain/cluster/raft/replica-status.ts';
+import type { Presence } from './cluster-model.ts';
 
 /**
  * Two liveness polls (ms): the leader sees a server until it dies, while Conclave last saw it up to one poll earlier.

@@ -1,5 +1,5 @@
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 export const serverPollPeriod: DurationMs = 5000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { sumOverServers } from './server-sum';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { sumOverServers } from './server-sum.ts';
 
 const servers = [...modelFixture('oneSilent').servers.values()];
 

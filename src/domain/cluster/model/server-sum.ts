@@ -1,6 +1,6 @@
-import { add, approximate, type Count } from '../../base/count';
-import type { ServerModel } from './cluster-model';
-import { isResponding } from './presence';
+import { add, approximate, type Count } from '#domain/base/count.ts';
+import type { ServerModel } from './cluster-model.ts';
+import { isResponding } from './presence.ts';
 
 export interface ServerSum {
   /** `null`: no server has a current value. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import type { ConsumerModel } from './cluster-model';
-import { toStaleConsumer, toStaleMeta, toStaleServer, toStaleStream } from './stale-model';
+import { aCluster, at } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import type { ConsumerModel } from './cluster-model.ts';
+import { toStaleConsumer, toStaleMeta, toStaleServer, toStaleStream } from './stale-model.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
 

@@ -1,5 +1,5 @@
-import type { Leadership } from '../raft/leadership';
-import type { LogStatus } from '../raft/replica-status';
+import type { Leadership } from '#domain/cluster/raft/leadership.ts';
+import type { LogStatus } from '#domain/cluster/raft/replica-status.ts';
 import type {
   ConsumerModel,
   MetaGroup,
@@ -8,7 +8,7 @@ import type {
   ReplicaModel,
   ServerModel,
   StreamModel,
-} from './cluster-model';
+} from './cluster-model.ts';
 
 /*
  * Converts rows that are no longer updated: keeps locations and contents with their times, and drops health. Matches

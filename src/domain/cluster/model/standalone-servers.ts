@@ -1,6 +1,6 @@
-import type { ServerName } from '../../base/ids';
-import type { ClusterModel, ServerModel } from './cluster-model';
-import { isResponding } from './presence';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, ServerModel } from './cluster-model.ts';
+import { isResponding } from './presence.ts';
 
 /** JetStream servers outside any cluster: they respond and report no meta group. */
 export function standaloneServers({ metas, servers }: Pick<ClusterModel, 'metas' | 'servers'>): readonly ServerName[] {

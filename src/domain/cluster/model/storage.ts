@@ -1,4 +1,4 @@
-import { approximate, type Count, type Limit } from '../../base/count';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
 
 /** A server stops accepting writes slightly below its limit, because each message has overhead. */
 const fullThreshold = 0.95;

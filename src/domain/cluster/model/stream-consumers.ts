@@ -1,6 +1,6 @@
-import { oncePer } from '../../../lib/once-per';
-import type { ConsumerKey, StreamKey } from '../../base/ids';
-import type { ClusterModel, ConsumerModel, ConsumerSet } from './cluster-model';
+import { oncePer } from '#lib/once-per.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel, ConsumerModel, ConsumerSet } from './cluster-model.ts';
 
 export const noConsumers: ConsumerSet = { rows: [], sources: [] };
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { domainName, streamName } from '../../base/ids';
-import { compareStreams, firstStreams } from './stream-order';
+import { domainName, streamName } from '#domain/base/ids.ts';
+import { compareStreams, firstStreams } from './stream-order.ts';
 
 const streams = Array.from({ length: 200 }, (_, index) => ({
   accountName: `ACC${(index * 7) % 12}`,

@@ -1,5 +1,5 @@
-import { compareNames } from '../../../lib/compare-names';
-import type { StreamModel } from './cluster-model';
+import { compareNames } from '#lib/compare-names.ts';
+import type { StreamModel } from './cluster-model.ts';
 
 type NamedStream = Pick<StreamModel, 'accountName' | 'name' | 'domain'>;
 

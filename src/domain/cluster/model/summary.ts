@@ -1,9 +1,9 @@
-import type { BucketKind } from '../../base/bucket-names';
-import type { Count } from '../../base/count';
-import type { AccountId, DomainName, PeerId, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { HealthMark } from './cluster-model';
-import type { Resilience } from './resilience';
+import type { BucketKind } from '#domain/base/bucket-names.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, DomainName, PeerId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { HealthMark } from './cluster-model.ts';
+import type { Resilience } from './resilience.ts';
 
 /** The data for the overview's first sentence: what is wrong, and what the next failure would cost. */
 export interface Summary {

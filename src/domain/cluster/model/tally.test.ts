@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { history } from '../../../testing/arbitrary';
-import { aCluster, peerRow } from '../../../testing/builders';
-import { test } from '../../../testing/property';
-import { modelOf, Replay } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import { blocksIn } from '../assembly/assemble';
-import { tallyOf } from './tally';
+import { history } from '#testing/arbitrary.ts';
+import { aCluster, peerRow } from '#testing/builders.ts';
+import { test } from '#testing/property.ts';
+import { modelOf, Replay } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { blocksIn } from '#domain/cluster/assembly/assemble.ts';
+import { tallyOf } from './tally.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const tallied = (observations: readonly Observation[], ms = 100) => tallyOf([modelOf(observations, ms).streams]);

@@ -1,11 +1,11 @@
-import { bucketOf, type BucketKind } from '../../base/bucket-names';
-import type { ServerName } from '../../base/ids';
-import type { HealthMark, StreamModel } from './cluster-model';
-import { failureGroups, type FailureGroup } from './failure-groups';
-import { conditionMark } from './health';
-import { isUnreported } from './replica-size';
-import { criticalVoters } from './usable-votes';
-import { isReplicated } from './votes';
+import { bucketOf, type BucketKind } from '#domain/base/bucket-names.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { HealthMark, StreamModel } from './cluster-model.ts';
+import { failureGroups, type FailureGroup } from './failure-groups.ts';
+import { conditionMark } from './health.ts';
+import { isUnreported } from './replica-size.ts';
+import { criticalVoters } from './usable-votes.ts';
+import { isReplicated } from './votes.ts';
 
 /** Totals over a set of streams. */
 export interface StreamTally {

@@ -1,4 +1,4 @@
-import type { ClusterModel, MetaGroup } from './cluster-model';
+import type { ClusterModel, MetaGroup } from './cluster-model.ts';
 
 interface Metas {
   readonly link: ClusterModel['link'];

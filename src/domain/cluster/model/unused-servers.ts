@@ -1,6 +1,6 @@
-import type { ServerName } from '../../base/ids';
-import type { ClusterModel } from './cluster-model';
-import type { ApiListing } from './summary';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel } from './cluster-model.ts';
+import type { ApiListing } from './summary.ts';
 
 /**
  * In the view of one account, the servers that hold nothing of it. None while any server may matter: the API fails, a

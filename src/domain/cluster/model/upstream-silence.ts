@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import type { DurationMs } from '../../base/time';
-import type { ReportedStreamConfig, SourceFacts } from '../../replies/jsz';
-import { entriesOf } from './upstreams';
+import { isRecord } from '#lib/is-record.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ReportedStreamConfig, SourceFacts } from '#domain/replies/jsz.ts';
+import { entriesOf } from './upstreams.ts';
 
 /**
  * The consumer that a server creates on an upstream sends a heartbeat every second. From 2.14.11 and 2.15.4 on, a

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { streamConfig } from '../../../testing/builders';
-import { link } from '../../../testing/work-states';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import type { StreamModel } from './cluster-model';
-import { intendedDomain, lacksFlowControl, linksOf, subjectsTakenTwice, takesAll, upstreamOf } from './upstreams';
+import { streamConfig } from '#testing/builders.ts';
+import { link } from '#testing/work-states.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { StreamModel } from './cluster-model.ts';
+import { intendedDomain, lacksFlowControl, linksOf, subjectsTakenTwice, takesAll, upstreamOf } from './upstreams.ts';
 
 function stream(name: string, domain: string, account = 'APP', more: Partial<StreamModel> = {}) {
   const place = { domain: domainName(domain), account: accountId(account), name: streamName(name) };

@@ -1,10 +1,17 @@
-import { isRecord } from '../../../lib/is-record';
-import { add } from '../../base/count';
-import { domainName, streamKey, streamName, type AccountId, type DomainName, type StreamKey } from '../../base/ids';
-import { intersectionOf, isSubset, subjectsOverlap } from '../../base/subjects';
-import type { ServiceImport } from '../../replies/accounts';
-import type { ReportedStreamConfig, SourceFacts } from '../../replies/jsz';
-import type { ClusterModel, StreamModel } from './cluster-model';
+import { isRecord } from '#lib/is-record.ts';
+import { add } from '#domain/base/count.ts';
+import {
+  domainName,
+  streamKey,
+  streamName,
+  type AccountId,
+  type DomainName,
+  type StreamKey,
+} from '#domain/base/ids.ts';
+import { intersectionOf, isSubset, subjectsOverlap } from '#domain/base/subjects.ts';
+import type { ServiceImport } from '#domain/replies/accounts.ts';
+import type { ReportedStreamConfig, SourceFacts } from '#domain/replies/jsz.ts';
+import type { ClusterModel, StreamModel } from './cluster-model.ts';
 
 /** One upstream of a stream, as that stream's configuration and its leader describe it. */
 export interface UpstreamLink extends SourceFacts {

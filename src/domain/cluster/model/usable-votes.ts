@@ -3,7 +3,7 @@
  * data. So the usable votes of a group are those of the largest set of intact peers that all have routes to each other.
  * A group that is already short of such a quorum still works in part. It then counts as stopping with any further loss.
  */
-import type { ServerName } from '../../base/ids';
+import type { ServerName } from '#domain/base/ids.ts';
 
 /** The peers that currently keep a Raft group available. R1 is a group of one. */
 export interface Voters {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, peerRow, type TestCluster } from '../../../testing/builders';
-import { modelOf, streamIn } from '../../../testing/replay';
-import { domainName, serverName } from '../../base/ids';
-import type { ReplicaModel, StreamModel } from './cluster-model';
-import { consumerVote, isReplicated, metaVote, streamVote } from './votes';
+import { aCluster, peerRow, type TestCluster } from '#testing/builders.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import type { ReplicaModel, StreamModel } from './cluster-model.ts';
+import { consumerVote, isReplicated, metaVote, streamVote } from './votes.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 

@@ -1,9 +1,9 @@
-import type { ServerName } from '../../base/ids';
-import type { ReplicaAssessment } from './assessment';
-import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from './cluster-model';
-import { isInService } from './presence';
-import { isUnreported } from './replica-size';
-import { cutsAmong, type Voters } from './usable-votes';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ReplicaAssessment } from './assessment.ts';
+import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from './cluster-model.ts';
+import { isInService } from './presence.ts';
+import { isUnreported } from './replica-size.ts';
+import { cutsAmong, type Voters } from './usable-votes.ts';
 
 type Servers = ReadonlyMap<ServerName, ServerModel>;
 

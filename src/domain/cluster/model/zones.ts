@@ -1,5 +1,5 @@
-import type { ServerName } from '../../base/ids';
-import type { ServerModel } from './cluster-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from './cluster-model.ts';
 
 /** Servers that are likely to fail together. */
 export interface Zone {

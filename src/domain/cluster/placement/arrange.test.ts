@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { placed } from '../../../testing/placement';
-import { fc, test } from '../../../testing/property';
-import { arrange, Arranger, furthestBehind, groupings, sortings, survivalRank, type Arrangement } from './arrange';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { fc, test } from '#testing/property.ts';
+import { arrange, Arranger, furthestBehind, groupings, sortings, survivalRank, type Arrangement } from './arrange.ts';
 
 const { rows } = placed(modelFixture('oneSilent'));
 const plain: Arrangement = { group: '', sort: 'name', descending: false, search: '' };

@@ -1,9 +1,9 @@
-import { matcherOf } from '../../../lib/typed-text';
-import { approximate, max, type Count } from '../../base/count';
-import type { HealthMark } from '../model/cluster-model';
-import { conditionOf } from '../model/health';
-import { naturalKey } from './natural-key';
-import type { PlacementRow } from './row';
+import { matcherOf } from '#lib/typed-text.ts';
+import { approximate, max, type Count } from '#domain/base/count.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { conditionOf } from '#domain/cluster/model/health.ts';
+import { naturalKey } from './natural-key.ts';
+import type { PlacementRow } from './row.ts';
 
 export const groupings = ['account', '', 'cluster', 'tag', 'leader', 'size', 'health', 'replicas'] as const;
 export type Grouping = (typeof groupings)[number];

@@ -1,12 +1,12 @@
 import { describe, expect } from 'vitest';
-import { oneStream, serversWith, theStream } from '../../../testing/placement';
-import { fc, test, tries } from '../../../testing/property';
-import { serverName } from '../../base/ids';
-import type { ReportedStreamConfig } from '../../replies/jsz';
-import type { ServerModel } from '../model/cluster-model';
-import { constraintsOf, placementContext } from './constraints';
-import { candidatesFor } from './explain';
-import { placementRow } from './row';
+import { oneStream, serversWith, theStream } from '#testing/placement.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { constraintsOf, placementContext } from './constraints.ts';
+import { candidatesFor } from './explain.ts';
+import { placementRow } from './row.ts';
 
 /** The server properties that affect placement, in ranges small enough to collide often. */
 interface Traits {

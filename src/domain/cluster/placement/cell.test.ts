@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { anyScenario } from '../../../testing/arbitrary';
-import { aCluster, peerRow } from '../../../testing/builders';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { oneStream, placed, theStream, withChangedReplica } from '../../../testing/placement';
-import { test } from '../../../testing/property';
-import { modelOf, Replay, streamIn } from '../../../testing/replay';
-import { serverName } from '../../base/ids';
-import { consumerCells, streamCells } from './cell';
+import { anyScenario } from '#testing/arbitrary.ts';
+import { aCluster, peerRow } from '#testing/builders.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { oneStream, placed, theStream, withChangedReplica } from '#testing/placement.ts';
+import { test } from '#testing/property.ts';
+import { modelOf, Replay, streamIn } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { consumerCells, streamCells } from './cell.ts';
 
 const none: ReadonlySet<never> = new Set();
 const read = (cells: ReturnType<typeof streamCells>) => cells.map(({ server, state }) => `${server} ${state}`);

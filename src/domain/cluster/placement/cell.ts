@@ -1,7 +1,7 @@
-import type { ServerName } from '../../base/ids';
-import type { ConsumerModel, ReplicaModel, StreamModel } from '../model/cluster-model';
-import { isNotResponding } from '../model/presence';
-import { isUnreported } from '../model/replica-size';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ConsumerModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isUnreported } from '#domain/cluster/model/replica-size.ts';
 
 /** Replica states in ascending order of importance. If several share a pixel, the last is drawn. */
 export const cellStates = [

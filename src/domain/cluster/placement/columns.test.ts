@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../../lib/steps';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { oneStream, placed, serversWith } from '../../../testing/placement';
-import { holdersOf, placementColumns, unreadServers } from './columns';
-import { naturalKey } from './natural-key';
-import { placementRow, PlacementRowCache } from './row';
+import { finish } from '#lib/steps.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { oneStream, placed, serversWith } from '#testing/placement.ts';
+import { holdersOf, placementColumns, unreadServers } from './columns.ts';
+import { naturalKey } from './natural-key.ts';
+import { placementRow, PlacementRowCache } from './row.ts';
 
 const model = oneStream(['n1', 'n2', 'n10']);
 const names = (columns: ReturnType<typeof placementColumns>) => columns.map(({ name }) => name);

@@ -1,9 +1,9 @@
-import type { ServerName } from '../../base/ids';
-import type { ServerModel } from '../model/cluster-model';
-import { isZoneTag } from '../model/zones';
-import type { UnreadServers } from './cell';
-import { naturalKey } from './natural-key';
-import type { PlacementRow } from './row';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isZoneTag } from '#domain/cluster/model/zones.ts';
+import type { UnreadServers } from './cell.ts';
+import { naturalKey } from './natural-key.ts';
+import type { PlacementRow } from './row.ts';
 
 /** A server as a column of the matrix. */
 export interface PlacementColumn {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { oneStream, serversWith, theStream, type ServerChange } from '../../../testing/placement';
-import { fc, test } from '../../../testing/property';
-import { serverName } from '../../base/ids';
-import type { ReportedStreamConfig } from '../../replies/jsz';
-import { constraintsOf, freeBytes, obstacles, placementContext } from './constraints';
-import { explain } from './explain';
-import { placementRow } from './row';
+import { oneStream, serversWith, theStream, type ServerChange } from '#testing/placement.ts';
+import { fc, test } from '#testing/property.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { constraintsOf, freeBytes, obstacles, placementContext } from './constraints.ts';
+import { explain } from './explain.ts';
+import { placementRow } from './row.ts';
 
 const none: ReadonlySet<never> = new Set();
 const model = oneStream(['n1', 'n2', 'n3']);

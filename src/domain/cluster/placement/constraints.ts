@@ -1,9 +1,9 @@
-import { compare, max, subtract, type Count } from '../../base/count';
-import { clusterName, type ClusterName, type DomainName, type ServerName } from '../../base/ids';
-import { isAtLeast, type Version } from '../../base/version';
-import type { ReportedStreamConfig, ServerLimits } from '../../replies/jsz';
-import type { ServerModel, StreamModel } from '../model/cluster-model';
-import { isInLameDuck } from '../model/presence';
+import { compare, max, subtract, type Count } from '#domain/base/count.ts';
+import { clusterName, type ClusterName, type DomainName, type ServerName } from '#domain/base/ids.ts';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
+import type { ReportedStreamConfig, ServerLimits } from '#domain/replies/jsz.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInLameDuck } from '#domain/cluster/model/presence.ts';
 
 /*
  * Where a replica may be placed, following the meta leader's rules (2.15.1, `selectPeerGroup`; older versions are

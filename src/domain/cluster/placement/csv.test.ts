@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { placed } from '../../../testing/placement';
-import { fc, test } from '../../../testing/property';
-import { modelOf } from '../../../testing/replay';
-import { placementCsv } from './csv';
-import { escapeCsvField } from '../../../lib/csv-field';
+import { aCluster } from '#testing/builders.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { fc, test } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { placementCsv } from './csv.ts';
+import { escapeCsvField } from '#lib/csv-field.ts';
 
 describe('the matrix as CSV', () => {
   it("has one line per stream, with each replica's state under its server", () => {

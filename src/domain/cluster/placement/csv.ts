@@ -1,7 +1,7 @@
-import { furthestBehind } from './arrange';
-import type { PlacementColumn } from './columns';
-import { escapeCsvField } from '../../../lib/csv-field';
-import type { PlacementRow } from './row';
+import { furthestBehind } from './arrange.ts';
+import type { PlacementColumn } from './columns.ts';
+import { escapeCsvField } from '#lib/csv-field.ts';
+import type { PlacementRow } from './row.ts';
 
 /**
  * The matrix as CSV: one line per stream, and one column per server with its replica's state. No byte order mark, which

@@ -1,7 +1,7 @@
-import { compare, type Count } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import type { ServerModel } from '../model/cluster-model';
-import type { PlacementCell } from './cell';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { PlacementCell } from './cell.ts';
 import {
   constraintsOf,
   freeBytes,
@@ -9,8 +9,8 @@ import {
   type PlacementConstraints,
   type PlacementContext,
   type PlacementObstacle,
-} from './constraints';
-import type { PlacementRow } from './row';
+} from './constraints.ts';
+import type { PlacementRow } from './row.ts';
 
 /** Why a server has a replica, or why it has none, as codes and values for a message. */
 export interface PlacementExplanation {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { placed } from '../../../testing/placement';
-import { fc, test } from '../../../testing/property';
-import { heatLevel, heatLevels, heatOf, heats, maxHeat } from './heat';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed } from '#testing/placement.ts';
+import { fc, test } from '#testing/property.ts';
+import { heatLevel, heatLevels, heatOf, heats, maxHeat } from './heat.ts';
 
 const { rows } = placed(modelFixture('oneSilent'));
 const row = (name: string) => rows.find(({ stream }) => stream.name === (name as never))!;

@@ -1,8 +1,8 @@
-import { approximate, type Count } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import { replicaBytes } from '../model/replica-size';
-import type { PlacementCell } from './cell';
-import type { PlacementRow } from './row';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import type { PlacementCell } from './cell.ts';
+import type { PlacementRow } from './row.ts';
 
 /** What colours the cells: the replica's state or one of its metrics. */
 export const heats = ['role', 'messages', 'entries', 'bytes', 'rate'] as const;

@@ -1,10 +1,10 @@
-import { mapInSteps, type Steps } from '../../../lib/steps';
-import { add, type Count } from '../../base/count';
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { StreamModel } from '../model/cluster-model';
-import { replicaBytes } from '../model/replica-size';
-import { streamCells, type NameOf, type PlacementCell, type UnreadServers } from './cell';
-import { naturalKey } from './natural-key';
+import { mapInSteps, type Steps } from '#lib/steps.ts';
+import { add, type Count } from '#domain/base/count.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import { streamCells, type NameOf, type PlacementCell, type UnreadServers } from './cell.ts';
+import { naturalKey } from './natural-key.ts';
 
 /** How many more of a stream's servers can fail before it stops accepting writes. */
 export type FaultTolerance =

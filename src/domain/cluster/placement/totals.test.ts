@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { anyLargeCluster } from '../../../testing/failure-impact';
-import { modelFixture } from '../../../testing/model-fixtures';
-import { placed, serversWith } from '../../../testing/placement';
-import { test } from '../../../testing/property';
-import { modelOf } from '../../../testing/replay';
-import { holdersOf, placementColumns } from './columns';
-import { columnTotals, holdingsOf, measured, skewed, skewOf } from './totals';
+import { aCluster } from '#testing/builders.ts';
+import { anyLargeCluster } from '#testing/failure-impact.ts';
+import { modelFixture } from '#testing/model-fixtures.ts';
+import { placed, serversWith } from '#testing/placement.ts';
+import { test } from '#testing/property.ts';
+import { modelOf } from '#testing/replay.ts';
+import { holdersOf, placementColumns } from './columns.ts';
+import { columnTotals, holdingsOf, measured, skewed, skewOf } from './totals.ts';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 const totalsOf = (...args: Parameters<typeof placed>) => {

@@ -1,8 +1,8 @@
-import { add, approximate, type Count, type Limit } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import { replicaBytes } from '../model/replica-size';
-import type { PlacementColumn } from './columns';
-import type { PlacementRow } from './row';
+import { add, approximate, type Count, type Limit } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import type { PlacementColumn } from './columns.ts';
+import type { PlacementRow } from './row.ts';
 
 /** One server's totals for the rows shown, and its self-reported totals. */
 export interface ColumnTotals {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { oneStream, serversWith, theStream } from '../../../testing/placement';
-import { fc, test } from '../../../testing/property';
-import { serverName } from '../../base/ids';
-import { placementRow } from './row';
-import { replicasByZone, spreadOf, zoneChoices, zonesOf } from './zones';
+import { oneStream, serversWith, theStream } from '#testing/placement.ts';
+import { fc, test } from '#testing/property.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { placementRow } from './row.ts';
+import { replicasByZone, spreadOf, zoneChoices, zonesOf } from './zones.ts';
 
 const none: ReadonlySet<never> = new Set();
 const az = (tags: Readonly<Record<string, string>>) =>

@@ -1,7 +1,7 @@
-import type { ServerName } from '../../base/ids';
-import type { ServerModel } from '../model/cluster-model';
-import { zoneKinds } from '../model/zones';
-import type { PlacementRow } from './row';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { zoneKinds } from '#domain/cluster/model/zones.ts';
+import type { PlacementRow } from './row.ts';
 
 /** How the failure of one zone would affect a stream. */
 export type ZoneSpread =

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live, peerOf, type StreamSpec, type TestCluster } from '../../../testing/builders';
-import { raftNode, raftPeer, raftzObservation } from '../../../testing/raft-log';
-import { fold } from '../../../testing/replay';
-import type { Count } from '../../base/count';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import type { Observation } from '../../replies/observation';
-import type { RaftNode } from '../../replies/raftz';
-import { assemble } from '../assembly/assemble';
-import { emptyInventory } from '../inventory/inventory';
-import { assembleRaftLog } from './assemble';
-import type { RaftLog, RaftLogLane } from './raft-log';
-import { supportsRaftz } from './raftz-support';
+import { aCluster, at, live, peerOf, type StreamSpec, type TestCluster } from '#testing/builders.ts';
+import { raftNode, raftPeer, raftzObservation } from '#testing/raft-log.ts';
+import { fold } from '#testing/replay.ts';
+import type { Count } from '#domain/base/count.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { RaftNode } from '#domain/replies/raftz.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { assembleRaftLog } from './assemble.ts';
+import type { RaftLog, RaftLogLane } from './raft-log.ts';
+import { supportsRaftz } from './raftz-support.ts';
 
 const key = streamKey(domainName(''), accountId('APP'), streamName('S'));
 

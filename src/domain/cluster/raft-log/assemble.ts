@@ -1,12 +1,12 @@
-import { compareNames } from '../../../lib/compare-names';
-import type { StreamKey } from '../../base/ids';
-import { localMs } from '../../base/time';
-import type { ClusterFacts } from '../facts/facts';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
-import type { RaftLog, RaftLogLane, RaftLogSource } from './raft-log';
-import { predatesRaftz, supportsRaftz } from './raftz-support';
-import { entriesBehind, messagesBehind, writeRate, type FollowerReports, type LeaderReports } from './replica-lag';
-import { raftPosition, raftReport, storeReport } from './replica-reports';
+import { compareNames } from '#lib/compare-names.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { RaftLog, RaftLogLane, RaftLogSource } from './raft-log.ts';
+import { predatesRaftz, supportsRaftz } from './raftz-support.ts';
+import { entriesBehind, messagesBehind, writeRate, type FollowerReports, type LeaderReports } from './replica-lag.ts';
+import { raftPosition, raftReport, storeReport } from './replica-reports.ts';
 
 /** The Raft log of a stream's group, as of a model. Pure. `null` if the stream does not exist. */
 export function assembleRaftLog(facts: ClusterFacts, model: ClusterModel, key: StreamKey): RaftLog | null {

@@ -1,10 +1,10 @@
-import type { Count } from '../../base/count';
-import type { PeerId, ServerName, StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
-import type { RaftNode } from '../../replies/raftz';
-import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
-import type { CatchUp } from '../raft/store-status';
+import type { Count } from '#domain/base/count.ts';
+import type { PeerId, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { RaftNode } from '#domain/replies/raftz.ts';
+import type { HealthMark, Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import type { CatchUp } from '#domain/cluster/raft/store-status.ts';
 
 /** The Raft log of one stream's group: each replica's position in the log and in the stream. */
 export interface RaftLog {

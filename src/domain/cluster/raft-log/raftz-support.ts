@@ -1,5 +1,5 @@
-import { isAtLeast } from '../../base/version';
-import type { ClusterModel } from '../model/cluster-model';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** The first version with RAFTZ. */
 const raftzSince = { major: 2, minor: 10, patch: 26, pre: '' } as const;

@@ -1,13 +1,13 @@
-import { compare, max, subtract, type Count } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { RaftReport } from '../facts/raft-reports';
-import type { LogStatus } from '../raft/replica-status';
-import { alignToSamePoll, isLate } from '../raft/same-poll';
-import { storeRate, uncertainty, type StorePosition } from '../raft/store-position';
-import { storeStatus, type CatchUp } from '../raft/store-status';
-import type { EntriesBehind, LagTrend, MessagesBehind } from './raft-log';
-import type { StoreReport } from './replica-reports';
+import { compare, max, subtract, type Count } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { RaftReport } from '#domain/cluster/facts/raft-reports.ts';
+import type { LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import { alignToSamePoll, isLate } from '#domain/cluster/raft/same-poll.ts';
+import { storeRate, uncertainty, type StorePosition } from '#domain/cluster/raft/store-position.ts';
+import { storeStatus, type CatchUp } from '#domain/cluster/raft/store-status.ts';
+import type { EntriesBehind, LagTrend, MessagesBehind } from './raft-log.ts';
+import type { StoreReport } from './replica-reports.ts';
 
 /** A leader, its term's start by the browser's clock, and its own reports. */
 export interface LeaderReports {

@@ -1,14 +1,14 @@
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ReportedStream } from '../../replies/jsz';
-import type { RaftNode } from '../../replies/raftz';
-import type { ClusterFacts } from '../facts/facts';
-import { currentListing } from '../facts/listing';
-import { raftKey, type RaftReport } from '../facts/raft-reports';
-import type { Stamp } from '../facts/stamp';
-import type { StreamModel } from '../model/cluster-model';
-import { storePosition, type StorePosition } from '../raft/store-position';
-import type { RaftPosition } from './raft-log';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import type { RaftNode } from '#domain/replies/raftz.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import { currentListing } from '#domain/cluster/facts/listing.ts';
+import { raftKey, type RaftReport } from '#domain/cluster/facts/raft-reports.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { storePosition, type StorePosition } from '#domain/cluster/raft/store-position.ts';
+import type { RaftPosition } from './raft-log.ts';
 
 /** One server's latest report on its replica of a stream. */
 export interface StoreReport {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { aCluster, at, live } from '../../../testing/builders';
-import { raftNode, raftPeer, raftzObservation } from '../../../testing/raft-log';
-import { fold } from '../../../testing/replay';
-import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import { assemble } from '../assembly/assemble';
-import { emptyInventory } from '../inventory/inventory';
-import { assembleRaftLog } from './assemble';
-import { toStaleRaftLog } from './stale-raft-log';
+import { aCluster, at, live } from '#testing/builders.ts';
+import { raftNode, raftPeer, raftzObservation } from '#testing/raft-log.ts';
+import { fold } from '#testing/replay.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { assembleRaftLog } from './assemble.ts';
+import { toStaleRaftLog } from './stale-raft-log.ts';
 
 it('a log that is no longer updated keeps its positions but has unknown lag', () => {
   const cluster = aCluster()

@@ -1,4 +1,4 @@
-import type { RaftLog, RaftLogLane } from './raft-log';
+import type { RaftLog, RaftLogLane } from './raft-log.ts';
 
 /** The log once it is no longer updated: keeps each replica's last position, and drops its lag. */
 export function toStaleRaftLog(log: RaftLog): RaftLog {

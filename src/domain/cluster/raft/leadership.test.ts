@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { fc, test } from '../../../testing/property';
-import { serverName } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import { leadershipOf, strongestClaim, type LeaderClaim, type LeadershipInput } from './leadership';
-import { quorumOf } from './quorum';
+import { at } from '#testing/builders.ts';
+import { fc, test } from '#testing/property.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { leadershipOf, strongestClaim, type LeaderClaim, type LeadershipInput } from './leadership.ts';
+import { quorumOf } from './quorum.ts';
 
 const claim = (server: string, since: number | null, ms: number): LeaderClaim => ({
   server: serverName(server),

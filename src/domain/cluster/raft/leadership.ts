@@ -1,6 +1,6 @@
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { Quorum } from './quorum';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { Quorum } from './quorum.ts';
 
 /**
  * A server whose own record names it as leader. Other servers' reports do not count: they keep naming a dead leader for

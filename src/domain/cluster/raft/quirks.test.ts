@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, noiseRow, type TestCluster } from '../../../testing/builders';
-import { modelOf, streamIn } from '../../../testing/replay';
-import { groupFacts, metaFacts, peerFacts } from '../../../wire/raft';
-import { domainName } from '../../base/ids';
-import { contactStatus, logStatus } from './replica-status';
+import { aCluster, at, noiseRow, type TestCluster } from '#testing/builders.ts';
+import { modelOf, streamIn } from '#testing/replay.ts';
+import { groupFacts, metaFacts, peerFacts } from '#wire/raft.ts';
+import { domainName } from '#domain/base/ids.ts';
+import { contactStatus, logStatus } from './replica-status.ts';
 
 /** One `replicas` row as a leader reports it, covering observed and possible server output. */
 const row = (fields: object) =>

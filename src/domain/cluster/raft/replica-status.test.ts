@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { at, peerRow } from '../../../testing/builders';
-import type { LocalMs } from '../../base/time';
-import type { PeerFacts } from '../../replies/raft';
-import { contactStatus, lastingLogStatus, logStatus, type LogStatus } from './replica-status';
+import { at, peerRow } from '#testing/builders.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import { contactStatus, lastingLogStatus, logStatus, type LogStatus } from './replica-status.ts';
 
 describe('the contact indicator', () => {
   it.each([

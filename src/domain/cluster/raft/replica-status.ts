@@ -1,6 +1,6 @@
-import { compare, type Count } from '../../base/count';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { PeerFacts } from '../../replies/raft';
+import { compare, type Count } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
 
 /** When the leader last saw this replica: within 2.5 s (`fresh`), within 10 s (`late`), or earlier (`lost`). */
 export type ContactStatus =

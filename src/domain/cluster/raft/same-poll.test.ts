@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { serverMs } from '../../base/time';
-import { alignToSamePoll, isAnyLate, isLate } from './same-poll';
-import { storeRate, type StorePosition } from './store-position';
+import { serverMs } from '#domain/base/time.ts';
+import { alignToSamePoll, isAnyLate, isLate } from './same-poll.ts';
+import { storeRate, type StorePosition } from './store-position.ts';
 
 const position = (lastSeq: number, time: number, before?: [number, number]): StorePosition => ({
   lastSeq,

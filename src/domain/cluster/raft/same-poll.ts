@@ -1,6 +1,6 @@
-import { subtract } from '../../base/count';
-import { serverMs, type DurationMs, type ServerMs } from '../../base/time';
-import type { StorePosition } from './store-position';
+import { subtract } from '#domain/base/count.ts';
+import { serverMs, type DurationMs, type ServerMs } from '#domain/base/time.ts';
+import type { StorePosition } from './store-position.ts';
 
 /** Reports from one poll are less than this far apart (ms), even while it is in progress. */
 const maxPollSpread: DurationMs = 3_000;

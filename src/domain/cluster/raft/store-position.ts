@@ -1,8 +1,8 @@
-import { approximate, compare, subtract, type Count } from '../../base/count';
-import { serverMs, type DurationMs, type ServerMs } from '../../base/time';
-import type { ReportedStream } from '../../replies/jsz';
-import { earlierPoll, type StreamPositions } from '../facts/listing';
-import { alignedTimes, type Stamp } from '../facts/stamp';
+import { approximate, compare, subtract, type Count } from '#domain/base/count.ts';
+import { serverMs, type DurationMs, type ServerMs } from '#domain/base/time.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import { earlierPoll, type StreamPositions } from '#domain/cluster/facts/listing.ts';
+import { alignedTimes, type Stamp } from '#domain/cluster/facts/stamp.ts';
 
 /** A replica's latest and previous position, with times that are comparable across servers: see `alignedTime`. */
 export interface StorePosition {

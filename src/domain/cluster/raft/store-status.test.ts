@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import type { Count } from '../../base/count';
-import { serverMs } from '../../base/time';
-import { storeRate, type StorePosition } from './store-position';
-import { lastKnownStoreStatus, storeStatus } from './store-status';
+import { at } from '#testing/builders.ts';
+import type { Count } from '#domain/base/count.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { storeRate, type StorePosition } from './store-position.ts';
+import { lastKnownStoreStatus, storeStatus } from './store-status.ts';
 
 const position = (lastSeq: Count, time = 10_000, before?: [number, number]): StorePosition => ({
   lastSeq,

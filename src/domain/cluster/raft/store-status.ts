@@ -1,8 +1,8 @@
-import { add, approximate, compare, subtract, type Count } from '../../base/count';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import { plainStatus } from './replica-status';
-import { alignToSamePoll } from './same-poll';
-import { storeRate, uncertainty, type StorePosition } from './store-position';
+import { add, approximate, compare, subtract, type Count } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import { plainStatus } from './replica-status.ts';
+import { alignToSamePoll } from './same-poll.ts';
+import { storeRate, uncertainty, type StorePosition } from './store-position.ts';
 
 /** Stream data lag: the replica's own `last_seq` against the leader's. In messages, never entries. */
 export type StoreStatus =

@@ -1,14 +1,14 @@
-import { deepEqual } from '../../base/equality';
-import type { ClusterName, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { HealthMark, Presence } from '../model/cluster-model';
-import { clusterByServerOf, compareNaturally, serversByCluster, type ClusterByServer } from './cluster-by-server';
-import { gatewaysOf, gatewayTable, type GatewayTable } from './gateways';
-import { leafsOf, leafTable, type LeafTable } from './leafs';
-import type { TopologySource } from './link-status';
-import { markOutliers } from './outliers';
-import { routesOf, routeTable, type RouteTable } from './routes';
-import type { TopologyCluster, TopologyLink, TopologyModel, TopologyServer } from './topology-model';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { HealthMark, Presence } from '#domain/cluster/model/cluster-model.ts';
+import { clusterByServerOf, compareNaturally, serversByCluster, type ClusterByServer } from './cluster-by-server.ts';
+import { gatewaysOf, gatewayTable, type GatewayTable } from './gateways.ts';
+import { leafsOf, leafTable, type LeafTable } from './leafs.ts';
+import type { TopologySource } from './link-status.ts';
+import { markOutliers } from './outliers.ts';
+import { routesOf, routeTable, type RouteTable } from './routes.ts';
+import type { TopologyCluster, TopologyLink, TopologyModel, TopologyServer } from './topology-model.ts';
 
 /** The fresh reports of all servers. */
 interface Tables {

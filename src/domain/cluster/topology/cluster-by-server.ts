@@ -1,9 +1,9 @@
-import { compareNames } from '../../../lib/compare-names';
-import type { ClusterName, ServerName } from '../../base/ids';
-import { joinedClusters, type GatewayTable } from './gateways';
-import type { TopologySource } from './link-status';
-import type { RouteTable } from './routes';
-import type { TopologyLink } from './topology-model';
+import { compareNames } from '#lib/compare-names.ts';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import { joinedClusters, type GatewayTable } from './gateways.ts';
+import type { TopologySource } from './link-status.ts';
+import type { RouteTable } from './routes.ts';
+import type { TopologyLink } from './topology-model.ts';
 
 /** The cluster of every server that is known, or named by another server's link. */
 export type ClusterByServer = ReadonlyMap<ServerName, ClusterName | null>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { TestTopology } from '../../../testing/topology';
-import { linkTallyOf } from './tally';
-import type { TopologyModel } from './topology-model';
+import { TestTopology } from '#testing/topology.ts';
+import { linkTallyOf } from './tally.ts';
+import type { TopologyModel } from './topology-model.ts';
 
 const east = ['e1', 'e2', 'e3'];
 const west = ['w1', 'w2', 'w3'];

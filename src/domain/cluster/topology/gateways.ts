@@ -1,9 +1,9 @@
-import { serverName, type ClusterName, type ServerName } from '../../base/ids';
-import type { GatewayFacts } from '../../replies/servers';
-import type { GatewayReport } from '../facts/link-reports';
-import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } from './link-status';
-import { linkOf, type LinkMeasurement } from './links';
-import type { LinkEndStatus, TopologyLink } from './topology-model';
+import { serverName, type ClusterName, type ServerName } from '#domain/base/ids.ts';
+import type { GatewayFacts } from '#domain/replies/servers.ts';
+import type { GatewayReport } from '#domain/cluster/facts/link-reports.ts';
+import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } from './link-status.ts';
+import { linkOf, type LinkMeasurement } from './links.ts';
+import type { LinkEndStatus, TopologyLink } from './topology-model.ts';
 
 /** A gateway connection listed by either end, from the dialling server to one in another cluster. */
 interface GatewayConnection {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { TestTopology } from '../../../testing/topology';
-import type { TopologyModel } from './topology-model';
+import { TestTopology } from '#testing/topology.ts';
+import type { TopologyModel } from './topology-model.ts';
 
 const hub = new TestTopology().mesh('C1', ['n1', 'n2', 'n3']);
 const edge = hub.with('edge', ['edge']);

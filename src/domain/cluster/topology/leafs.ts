@@ -1,8 +1,8 @@
-import type { ServerName } from '../../base/ids';
-import type { LeafFacts } from '../../replies/servers';
-import { endStatus, freshReport, type TopologySource } from './link-status';
-import { linkOf, type LinkMeasurement } from './links';
-import type { TopologyLink } from './topology-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LeafFacts } from '#domain/replies/servers.ts';
+import { endStatus, freshReport, type TopologySource } from './link-status.ts';
+import { linkOf, type LinkMeasurement } from './links.ts';
+import type { TopologyLink } from './topology-model.ts';
 
 /** All servers' fresh leaf node reports. */
 export type LeafTable = ReadonlyMap<ServerName, readonly LeafFacts[]>;

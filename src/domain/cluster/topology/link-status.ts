@@ -1,10 +1,10 @@
-import type { ServerId, ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { LinkReports, StampedReport } from '../facts/link-reports';
-import type { HealthMark, ServerModel } from '../model/cluster-model';
-import { isNotResponding } from '../model/presence';
-import { maxLinkReportAge } from './period';
-import type { LinkEndStatus, LinkKind, TopologyLinkState } from './topology-model';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { LinkReports, StampedReport } from '#domain/cluster/facts/link-reports.ts';
+import type { HealthMark, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { maxLinkReportAge } from './period.ts';
+import type { LinkEndStatus, LinkKind, TopologyLinkState } from './topology-model.ts';
 
 /** The inputs for one topology model. */
 export interface TopologySource {

@@ -1,8 +1,8 @@
-import { add, type Count } from '../../base/count';
-import type { AccountId, ClusterName, ServerName } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import { markOf, stateOf } from './link-status';
-import type { LinkEndStatus, LinkKind, TopologyLink } from './topology-model';
+import { add, type Count } from '#domain/base/count.ts';
+import type { AccountId, ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { markOf, stateOf } from './link-status.ts';
+import type { LinkEndStatus, LinkKind, TopologyLink } from './topology-model.ts';
 
 /** One end's measurements of a link. */
 export interface LinkMeasurement {

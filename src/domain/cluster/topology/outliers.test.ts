@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestTopology } from '../../../testing/topology';
+import { TestTopology } from '#testing/topology.ts';
 
 const names = (count: number) => Array.from({ length: count }, (_, index) => `n${String(index + 1)}`);
 

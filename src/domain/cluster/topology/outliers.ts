@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../base/time';
-import type { TopologyLink } from './topology-model';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { TopologyLink } from './topology-model.ts';
 
 /** An outlier takes more than this multiple of the usual round-trip time. */
 const factor = 3;

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /**
  * Up to this many servers, polling all links is cheap: 20 servers have about 2,000 connections, 0.7 MB before

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { TestTopology, type TestLink, type TestServer } from '../../../testing/topology';
-import { toStaleTopology } from './stale-topology';
-import { linkTallyOf } from './tally';
+import { fc } from '#testing/property.ts';
+import { TestTopology, type TestLink, type TestServer } from '#testing/topology.ts';
+import { toStaleTopology } from './stale-topology.ts';
+import { linkTallyOf } from './tally.ts';
 
 const presence = fc.constantFrom<TestServer['presence'][]>('answering', 'answering', 'silent', 'neverHeard', 'unknown');
 const seenBy = fc.constantFrom<TestLink['seenBy'][]>('both', 'both', 'from', 'to', 'nobody');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { TestTopology } from '../../../testing/topology';
-import { linkTallyOf } from './tally';
-import type { TopologyLink, TopologyModel } from './topology-model';
+import { TestTopology } from '#testing/topology.ts';
+import { linkTallyOf } from './tally.ts';
+import type { TopologyLink, TopologyModel } from './topology-model.ts';
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const mesh = new TestTopology().mesh('C1', five);

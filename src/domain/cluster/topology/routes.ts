@@ -1,8 +1,8 @@
-import { serverName, type ClusterName, type ServerName } from '../../base/ids';
-import type { RoutePeer } from '../facts/link-reports';
-import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } from './link-status';
-import { linkOf, type LinkMeasurement } from './links';
-import type { TopologyLink } from './topology-model';
+import { serverName, type ClusterName, type ServerName } from '#domain/base/ids.ts';
+import type { RoutePeer } from '#domain/cluster/facts/link-reports.ts';
+import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } from './link-status.ts';
+import { linkOf, type LinkMeasurement } from './links.ts';
+import type { TopologyLink } from './topology-model.ts';
 
 /** Each server's reported routes, by peer; `null` without a fresh report. */
 export type RouteTable = ReadonlyMap<ServerName, ReadonlyMap<ServerName, RouteEntry> | null>;

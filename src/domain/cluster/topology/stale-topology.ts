@@ -1,4 +1,4 @@
-import type { TopologyLink, TopologyModel, TopologyServer } from './topology-model';
+import type { TopologyLink, TopologyModel, TopologyServer } from './topology-model.ts';
 
 /** The topology once it is no longer updated: keeps the servers and links, and drops their state. */
 export function toStaleTopology(topology: TopologyModel): TopologyModel {

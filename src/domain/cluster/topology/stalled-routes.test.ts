@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../testing/builders';
-import { TestTopology } from '../../../testing/topology';
-import { emptyFacts } from '../facts/facts';
-import { observe } from '../facts/observe';
-import { stalledRoutes } from './stalled-routes';
+import { at } from '#testing/builders.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { observe } from '#domain/cluster/facts/observe.ts';
+import { stalledRoutes } from './stalled-routes.ts';
 
 const pair = new TestTopology().mesh('C1', ['n1', 'n2']);
 

@@ -5,12 +5,12 @@
  * With `no_fast_producer_stall`, a server also counts messages that it drops. Whatever was missing at a time after which the
  * route still delivered is therefore not held against it.
  */
-import { compare, subtract, type Count } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { RouteTraffic } from '../facts/link-reports';
-import type { Cut } from '../model/usable-votes';
-import { freshReport, type TopologySource } from './link-status';
+import { compare, subtract, type Count } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { RouteTraffic } from '#domain/cluster/facts/link-reports.ts';
+import type { Cut } from '#domain/cluster/model/usable-votes.ts';
+import { freshReport, type TopologySource } from './link-status.ts';
 
 /** A working route delivers a message within this time (ms). */
 const deliveryTime: DurationMs = 1000;

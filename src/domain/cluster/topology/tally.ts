@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../base/time';
-import type { TopologyLink, TopologyLinkState } from './topology-model';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { TopologyLink, TopologyLinkState } from './topology-model.ts';
 
 /** Totals for links of one kind. */
 export interface LinkTally {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { TestTopology } from '../../../testing/topology';
-import { topologyIssues, type TopologyIssue } from './topology-issues';
+import { TestTopology } from '#testing/topology.ts';
+import { topologyIssues, type TopologyIssue } from './topology-issues.ts';
 
 const five = new TestTopology().mesh('C1', ['n1', 'n2', 'n3', 'n4', 'n5']);
 

@@ -1,8 +1,8 @@
-import type { ServerName } from '../../base/ids';
-import type { HealthMark } from '../model/cluster-model';
-import { worstMark } from '../model/marks';
-import { hasIssue } from './tally';
-import type { TopologyLink, TopologyLinkState } from './topology-model';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { worstMark } from '#domain/cluster/model/marks.ts';
+import { hasIssue } from './tally.ts';
+import type { TopologyLink, TopologyLinkState } from './topology-model.ts';
 
 /** A link problem for the operator: a single link, or a server with the same problem on several links. */
 export type TopologyIssue =

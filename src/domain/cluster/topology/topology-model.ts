@@ -1,7 +1,7 @@
-import type { Count } from '../../base/count';
-import type { AccountId, ClusterName, ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { HealthMark, Presence } from '../model/cluster-model';
+import type { Count } from '#domain/base/count.ts';
+import type { AccountId, ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { HealthMark, Presence } from '#domain/cluster/model/cluster-model.ts';
 
 /** How servers are connected: routes within a cluster, gateways between clusters, and leaf nodes attached to a hub. */
 export interface TopologyModel {

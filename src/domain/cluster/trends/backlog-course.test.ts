@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { backlogCourse } from './backlog-course';
-import type { TrendValues } from './trend';
+import { backlogCourse } from './backlog-course.ts';
+import type { TrendValues } from './trend.ts';
 
 const step = 10_000;
 const ramp = (from: number, by: number, points: number) => Array.from({ length: points }, (_, at) => from + by * at);

@@ -1,6 +1,6 @@
-import type { DurationMs } from '../../base/time';
-import { growthOf } from './points';
-import type { Trend, TrendValues } from './trend';
+import type { DurationMs } from '#domain/base/time.ts';
+import { growthOf } from './points.ts';
+import type { Trend, TrendValues } from './trend.ts';
 
 /** How a consumer's backlog has been rising or falling. Rates are messages per second. */
 export interface BacklogCourse {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, clockSkew } from '../../../testing/builders';
-import { consumerKeyOf, readerOn, TrendRecorder } from '../../../testing/trends';
-import { worker } from '../../../testing/work-states';
-import { serverMs } from '../../base/time';
-import type { ReportedConsumer } from '../../replies/jsz';
-import { consumerList, type ConsumerList } from './consumer-list';
-import { toStaleConsumerRow } from './consumer-row';
+import { aCluster, at, clockSkew } from '#testing/builders.ts';
+import { consumerKeyOf, readerOn, TrendRecorder } from '#testing/trends.ts';
+import { worker } from '#testing/work-states.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import { consumerList, type ConsumerList } from './consumer-list.ts';
+import { toStaleConsumerRow } from './consumer-row.ts';
 
 const withReader = (reader: ReportedConsumer) =>
   aCluster()

@@ -1,17 +1,17 @@
-import { deepEqual, sameItems } from '../../base/equality';
-import type { ConsumerKey, StreamKey } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import { sameAsOf } from '../assembly/same-row';
-import type { BalanceBook } from '../balance/book';
-import type { ConsumerLedger } from '../balance/consumer-ledger';
-import { isRecent } from '../balance/spell';
-import type { Stamp } from '../facts/stamp';
-import type { ClusterModel, ConsumerModel, ConsumerSet, StreamModel } from '../model/cluster-model';
-import { isLeftOver, isMqttSession } from '../model/consumer-plan';
-import { drainOf, type ConsumerRow, type ConsumerState, type Drain } from './consumer-row';
-import type { TrendHistory } from './history';
-import { growthOf, pointsOf, windowOf } from './points';
-import { encodeSpark } from './spark';
+import { deepEqual, sameItems } from '#domain/base/equality.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { sameAsOf } from '#domain/cluster/assembly/same-row.ts';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { ConsumerLedger } from '#domain/cluster/balance/consumer-ledger.ts';
+import { isRecent } from '#domain/cluster/balance/spell.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { ClusterModel, ConsumerModel, ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLeftOver, isMqttSession } from '#domain/cluster/model/consumer-plan.ts';
+import { drainOf, type ConsumerRow, type ConsumerState, type Drain } from './consumer-row.ts';
+import type { TrendHistory } from './history.ts';
+import { growthOf, pointsOf, windowOf } from './points.ts';
+import { encodeSpark } from './spark.ts';
 
 /** Where the backlog is heading is judged from this long at least, and from two polls (ms). */
 const minDrainSpan: DurationMs = 30_000;

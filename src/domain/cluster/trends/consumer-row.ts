@@ -1,8 +1,8 @@
-import { approximate, type Count, type Limit } from '../../base/count';
-import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ConsumerModel, HealthMark } from '../model/cluster-model';
-import type { RowTrend } from './trend';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
+import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ConsumerModel, HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import type { RowTrend } from './trend.ts';
 
 /** A consumer in the list of all. Much smaller than its model, because there can be tens of thousands. */
 export interface ConsumerRow {

@@ -1,12 +1,12 @@
-import { approximate } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
-import { isLeftOver } from '../model/consumer-plan';
-import { maxAgeOf } from '../model/poll-age';
-import { consumersGone } from '../model/stream-consumers';
-import { Meter } from './meter';
-import { isOlder, wasCreatedSince, type SampleSink } from './sample';
+import { approximate } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel, ConsumerSet } from '#domain/cluster/model/cluster-model.ts';
+import { isLeftOver } from '#domain/cluster/model/consumer-plan.ts';
+import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
+import { consumersGone } from '#domain/cluster/model/stream-consumers.ts';
+import { Meter } from './meter.ts';
+import { isOlder, wasCreatedSince, type SampleSink } from './sample.ts';
 
 export interface SampleRun {
   readonly model: ClusterModel;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ConsumerRow } from './consumer-row';
-import { consumersBehind } from './consumers-behind';
+import type { ConsumerRow } from './consumer-row.ts';
+import { consumersBehind } from './consumers-behind.ts';
 
 const row = (name: string, unprocessed: number | null, kind: string, state = 'healthy') =>
   ({ name, unprocessed, state, drain: { kind } }) as ConsumerRow;

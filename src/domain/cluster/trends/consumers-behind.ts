@@ -1,6 +1,6 @@
-import { compare } from '../../base/count';
-import type { HealthMark } from '../model/cluster-model';
-import type { ConsumerRow } from './consumer-row';
+import { compare } from '#domain/base/count.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import type { ConsumerRow } from './consumer-row.ts';
 
 /** The consumers that do not keep up, for a page that has no use for all the others. */
 export interface ConsumersBehind {

@@ -1,10 +1,10 @@
-import { approximate } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import type { ServerModel, StreamModel } from '../model/cluster-model';
-import type { TrendHistory } from './history';
-import { growthOf, pointsOf, windowOf } from './points';
-import type { StorageForecast, TrendValues } from './trend';
+import { approximate } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { TrendHistory } from './history.ts';
+import { growthOf, pointsOf, windowOf } from './points.ts';
+import type { StorageForecast, TrendValues } from './trend.ts';
 
 const minute = 60_000;
 

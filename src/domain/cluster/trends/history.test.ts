@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, clockSkew } from '../../../testing/builders';
-import { consumerKeyOf, keyOf, readerOn, TrendRecorder } from '../../../testing/trends';
-import { accountId } from '../../base/ids';
-import { serverMs } from '../../base/time';
-import { alwaysKept, maxKept } from './history';
-import { rowTrendOf } from './read';
-import type { Trend } from './trend';
+import { aCluster, at, clockSkew } from '#testing/builders.ts';
+import { consumerKeyOf, keyOf, readerOn, TrendRecorder } from '#testing/trends.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { alwaysKept, maxKept } from './history.ts';
+import { rowTrendOf } from './read.ts';
+import type { Trend } from './trend.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 

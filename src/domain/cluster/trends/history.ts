@@ -1,13 +1,13 @@
-import type { StreamKey } from '../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
-import { unavailableStreams } from '../model/summary';
-import type { Meter } from './meter';
-import type { SampleSink } from './sample';
-import { knowsNoStream, Sampler, type StreamTrouble } from './sampler';
-import { TrendTable } from './table';
-import { sampledRanges, trendKinds, trendMetrics, trendSpans, type TrendKind, type TrendRange } from './trend';
-import { extendWeeks } from './weeks';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { unavailableStreams } from '#domain/cluster/model/summary.ts';
+import type { Meter } from './meter.ts';
+import type { SampleSink } from './sample.ts';
+import { knowsNoStream, Sampler, type StreamTrouble } from './sampler.ts';
+import { TrendTable } from './table.ts';
+import { sampledRanges, trendKinds, trendMetrics, trendSpans, type TrendKind, type TrendRange } from './trend.ts';
+import { extendWeeks } from './weeks.ts';
 
 /** The memory for all but the 14 days. More streams and consumers get a longer step. */
 export const maxTrendBytes = 24 * 1024 * 1024;

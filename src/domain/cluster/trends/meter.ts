@@ -1,6 +1,6 @@
-import { approximate, compare, subtract, type Count } from '../../base/count';
-import type { DurationMs, ServerMs } from '../../base/time';
-import type { Stamp } from '../facts/stamp';
+import { approximate, compare, subtract, type Count } from '#domain/base/count.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
 
 /** Replies that are closer together give no usable rate (ms). */
 const minSpan: DurationMs = 1500;

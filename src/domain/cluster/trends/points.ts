@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../base/time';
-import type { TrendHistory } from './history';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { TrendHistory } from './history.ts';
 import {
   periodOfRange,
   sampledRanges,
@@ -10,7 +10,7 @@ import {
   type TrendQuery,
   type TrendRange,
   type TrendValues,
-} from './trend';
+} from './trend.ts';
 
 /** Points at equal distances. */
 export interface TrendWindow {

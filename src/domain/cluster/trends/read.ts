@@ -1,12 +1,12 @@
-import { oncePer } from '../../../lib/once-per';
-import { compare } from '../../base/count';
-import { localMs } from '../../base/time';
-import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
-import { noConsumers } from '../model/stream-consumers';
-import { storageForecast } from './forecast';
-import type { TrendHistory } from './history';
-import { growthOf, pointsOf, windowFor, windowOf, type TrendWindow } from './points';
-import { encodeSpark } from './spark';
+import { oncePer } from '#lib/once-per.ts';
+import { compare } from '#domain/base/count.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { ClusterModel, ConsumerSet } from '#domain/cluster/model/cluster-model.ts';
+import { noConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import { storageForecast } from './forecast.ts';
+import type { TrendHistory } from './history.ts';
+import { growthOf, pointsOf, windowFor, windowOf, type TrendWindow } from './points.ts';
+import { encodeSpark } from './spark.ts';
 import {
   trendMetrics,
   type RowTrend,
@@ -18,7 +18,7 @@ import {
   type TrendQuery,
   type TrendShare,
   type TrendValues,
-} from './trend';
+} from './trend.ts';
 
 /** More layers cannot be told apart. The last one is "others" if there are more. */
 const maxShares = 4;

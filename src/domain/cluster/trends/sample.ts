@@ -1,7 +1,7 @@
-import type { DurationMs } from '../../base/time';
-import type { Stamp } from '../facts/stamp';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import type { TrendKind } from './trend';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { TrendKind } from './trend.ts';
 
 /**
  * Takes a subject's values in the order of `trendMetrics`, and returns its place. NaN: unknown, which makes every sum

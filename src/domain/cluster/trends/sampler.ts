@@ -1,13 +1,13 @@
-import { approximate, subtract } from '../../base/count';
-import type { AccountId, ServerName, StreamKey } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import { reportedStreams } from '../assembly/reports';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { maxAgeOf } from '../model/poll-age';
-import { replicaBytes } from '../model/replica-size';
-import { ConsumerSampler, type SampleRun } from './consumer-sampler';
-import { Meter } from './meter';
-import { isOlder, wasCreatedSince, type SampleSink } from './sample';
+import { approximate, subtract } from '#domain/base/count.ts';
+import type { AccountId, ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { reportedStreams } from '#domain/cluster/assembly/reports.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
+import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import { ConsumerSampler, type SampleRun } from './consumer-sampler.ts';
+import { Meter } from './meter.ts';
+import { isOlder, wasCreatedSince, type SampleSink } from './sample.ts';
 
 /** The most streams that were unavailable and under-replicated since the last sample. */
 export interface StreamTrouble {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeSpark, encodeSpark, maxSparkPoints, riseOf } from './spark';
+import { decodeSpark, encodeSpark, maxSparkPoints, riseOf } from './spark.ts';
 
 it('keeps the shape, and tells unknown from 0 and 0 from very little', () => {
   expect(decodeSpark(encodeSpark([0, null, 1, 21_000, 63_000]))).toEqual([0, null, 1 / 63, 1 / 3, 1]);

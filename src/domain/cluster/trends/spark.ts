@@ -1,4 +1,4 @@
-import type { TrendValues } from './trend';
+import type { TrendValues } from './trend.ts';
 
 /*
  * A spark is the shape of a sparkline as text, one character per point, because a list has tens of thousands of them

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { TrendTable } from './table';
-import type { TrendMetric } from './trend';
+import { TrendTable } from './table.ts';
+import type { TrendMetric } from './trend.ts';
 
 const step = 10_000;
 const aTable = () => new TrendTable(['rate', 'unavailable'], 6 * step);

@@ -1,6 +1,6 @@
-import type { Period } from '../../../lib/period';
-import type { DurationMs } from '../../base/time';
-import type { TrendMetric } from './trend';
+import type { Period } from '#lib/period.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { TrendMetric } from './trend.ts';
 
 /** The values of all of a table's subjects for one step of time: each subject's metrics side by side. NaN: unknown. */
 export interface Frame {

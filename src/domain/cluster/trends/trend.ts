@@ -1,7 +1,7 @@
-import type { Period } from '../../../lib/period';
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import { historyLength } from '../model/history-query';
+import type { Period } from '#lib/period.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { historyLength } from '#domain/cluster/model/history-query.ts';
 
 /**
  * What is recorded for each kind of subject. `rate`: messages per second stored, or delivered by a consumer; a server

@@ -1,8 +1,8 @@
-import { approximate } from '../../base/count';
-import type { DurationMs } from '../../base/time';
-import { excess } from '../balance/bounds';
-import type { ConsumerModel, StreamModel } from '../model/cluster-model';
-import type { BacklogCourse } from './backlog-course';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { BacklogCourse } from './backlog-course.ts';
 
 /** The limit of a stream that will first remove messages which a consumer has not been given. */
 export interface UnreadLoss {

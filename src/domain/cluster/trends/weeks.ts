@@ -1,8 +1,8 @@
-import type { Period } from '../../../lib/period';
-import type { DurationMs } from '../../base/time';
-import { historyLength } from '../model/history-query';
-import type { TrendTable } from './table';
-import { trendMetrics, trendSpans, type TrendKind, type TrendRange } from './trend';
+import type { Period } from '#lib/period.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { historyLength } from '#domain/cluster/model/history-query.ts';
+import type { TrendTable } from './table.ts';
+import { trendMetrics, trendSpans, type TrendKind, type TrendRange } from './trend.ts';
 
 type Tables = Readonly<Record<TrendRange, TrendTable>>;
 

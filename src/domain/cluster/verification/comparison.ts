@@ -1,6 +1,6 @@
-import type { ServerName, StreamKey } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { StreamModel } from '../model/cluster-model';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** What reading every message of a stream's replicas has shown. */
 export interface Comparison {

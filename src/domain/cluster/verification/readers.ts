@@ -1,8 +1,8 @@
-import { oncePer } from '../../../lib/once-per';
-import type { StreamKey } from '../../base/ids';
-import { withConsumers } from '../assembly/assemble';
-import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
-import { consumersWhere, noConsumers } from '../model/stream-consumers';
+import { oncePer } from '#lib/once-per.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { withConsumers } from '#domain/cluster/assembly/assemble.ts';
+import type { ClusterModel, ConsumerSet } from '#domain/cluster/model/cluster-model.ts';
+import { consumersWhere, noConsumers } from '#domain/cluster/model/stream-consumers.ts';
 
 /** Begins the names of the temporary consumers that read a replica. */
 export const readerPrefix = '_verify_';

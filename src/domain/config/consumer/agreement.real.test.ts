@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../../scripts/cluster/version.ts';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { newestLine, type Line } from '../../../../scripts/nats-server/lines.ts';
-import { size } from '../../../../scripts/test/sizes.ts';
-import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
-import { blamedConsumerFields } from '../../../testing/asset-config/consumer-blame';
-import { brokenConsumer, consumerBreakages } from '../../../testing/asset-config/consumer-breakages';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { newestLine, type Line } from '#scripts/nats-server/lines.ts';
+import { size } from '#scripts/test/sizes.ts';
+import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '#testing/asset-config/cluster.ts';
+import { blamedConsumerFields } from '#testing/asset-config/consumer-blame.ts';
+import { brokenConsumer, consumerBreakages } from '#testing/asset-config/consumer-breakages.ts';
 import {
   accountOf,
   consumerContext,
@@ -13,20 +13,20 @@ import {
   hostStreams,
   type ConsumerCase,
   type HostStreamName,
-} from '../../../testing/asset-config/consumer-world';
-import { Random } from '../../../testing/asset-config/random';
-import { anyConsumer } from '../../../testing/asset-config/random-consumer';
-import type { TestbedAccount } from '../../../testing/asset-config/stream-world';
-import { parseVersion } from '../../base/version';
-import { jsonText } from '../schema/json-text';
-import { unsupportedFields } from '../schema/release';
-import type { Limits } from '../stream/context';
-import { isRefused } from '../stream/validate';
-import { streamRequest } from '../stream/wire';
-import { consumerFields, nameOfConsumer, type ConsumerConfig } from './fields';
-import type { ConsumerProblem } from './rules';
-import { validateConsumer } from './validate';
-import { consumerRequest, consumerSettings } from './wire';
+} from '#testing/asset-config/consumer-world.ts';
+import { Random } from '#testing/asset-config/random.ts';
+import { anyConsumer } from '#testing/asset-config/random-consumer.ts';
+import type { TestbedAccount } from '#testing/asset-config/stream-world.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { unsupportedFields } from '#domain/config/schema/release.ts';
+import type { Limits } from '#domain/config/stream/context.ts';
+import { isRefused } from '#domain/config/stream/validate.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
+import { consumerFields, nameOfConsumer, type ConsumerConfig } from './fields.ts';
+import type { ConsumerProblem } from './rules.ts';
+import { validateConsumer } from './validate.ts';
+import { consumerRequest, consumerSettings } from './wire.ts';
 
 const isMatrix = size === 'verify';
 /** How often each rule is violated, and how many consumers with mixed settings are tried. */

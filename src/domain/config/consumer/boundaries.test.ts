@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { bareContext as context, consumerOf as of } from '../../../testing/asset-config/one-consumer';
-import { microsecond, millisecond, second } from '../schema/duration';
-import type { ConsumerConfig } from './fields';
-import type { ConsumerRule } from './rules';
-import { validateConsumer } from './validate';
+import { bareContext as context, consumerOf as of } from '#testing/asset-config/one-consumer.ts';
+import { microsecond, millisecond, second } from '#domain/config/schema/duration.ts';
+import type { ConsumerConfig } from './fields.ts';
+import type { ConsumerRule } from './rules.ts';
+import { validateConsumer } from './validate.ts';
 
 type Given = Partial<ConsumerConfig>;
 

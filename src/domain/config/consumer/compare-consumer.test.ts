@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../../testing/server-limits';
-import { streamName } from '../../base/ids';
-import { parseVersion } from '../../base/version';
-import type { ServerLimits } from '../../replies/jsz';
-import { streamConfig } from '../stream/fields';
-import { compareConsumerConfig, type CurrentConsumer } from './compare-consumer';
-import { consumerConfig } from './fields';
-import { readConsumerConfig } from './wire';
+import { limitsOf } from '#testing/server-limits.ts';
+import { streamName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { compareConsumerConfig, type CurrentConsumer } from './compare-consumer.ts';
+import { consumerConfig } from './fields.ts';
+import { readConsumerConfig } from './wire.ts';
 
 const world = {
   version: parseVersion('2.15.1'),

@@ -1,4 +1,4 @@
-import type { StreamName } from '../../base/ids';
+import type { StreamName } from '#domain/base/ids.ts';
 import {
   blockingProblems,
   configChanges,
@@ -8,16 +8,16 @@ import {
   misreadProblems,
   readRequestedConfig,
   type ConfigComparison,
-} from '../schema/compare-config';
-import { jsonText } from '../schema/json-text';
-import type { ParsedConfig } from '../schema/read';
-import type { ConsumerContext } from './context';
-import { consumerChanges } from './diff';
-import { effectiveConsumer } from './effective';
-import { consumerFields, nameOfConsumer, type ConsumerConfig } from './fields';
-import { natsConsumerAdd, natsConsumerEdit } from './nats-command';
-import { validateConsumer } from './validate';
-import { consumerRequest, consumerSettings, readConsumerConfig } from './wire';
+} from '#domain/config/schema/compare-config.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { ParsedConfig } from '#domain/config/schema/read.ts';
+import type { ConsumerContext } from './context.ts';
+import { consumerChanges } from './diff.ts';
+import { effectiveConsumer } from './effective.ts';
+import { consumerFields, nameOfConsumer, type ConsumerConfig } from './fields.ts';
+import { natsConsumerAdd, natsConsumerEdit } from './nats-command.ts';
+import { validateConsumer } from './validate.ts';
+import { consumerRequest, consumerSettings, readConsumerConfig } from './wire.ts';
 
 /** An existing consumer, from `CONSUMER.INFO`. */
 export interface CurrentConsumer extends ParsedConfig<ConsumerConfig> {

@@ -1,9 +1,9 @@
-import type { ConsumerName } from '../../base/ids';
-import type { ServerVersions, Version } from '../../base/version';
-import type { ServerLimits } from '../../replies/jsz';
-import type { Limits } from '../stream/context';
-import type { StreamConfig } from '../stream/fields';
-import type { ConsumerConfig } from './fields';
+import type { ConsumerName } from '#domain/base/ids.ts';
+import type { ServerVersions, Version } from '#domain/base/version.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import type { Limits } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { ConsumerConfig } from './fields.ts';
 
 /** The context for creating or updating a consumer. Rules are skipped for anything unknown (`null`). */
 export interface ConsumerContext {

@@ -1,5 +1,5 @@
-import { changesBetween, type ChangeMark, type FieldChange } from '../schema/diff';
-import { consumerFields, isPush, type ConsumerConfig, type ConsumerField } from './fields';
+import { changesBetween, type ChangeMark, type FieldChange } from '#domain/config/schema/diff.ts';
+import { consumerFields, isPush, type ConsumerConfig, type ConsumerField } from './fields.ts';
 
 export type ConsumerChange = FieldChange<typeof consumerFields, ConsumerField>;
 

@@ -1,10 +1,10 @@
-import type { Count, Limit } from '../../base/count';
-import type { DurationNs } from '../../base/time';
-import { minute, second } from '../schema/duration';
-import { hasFix } from '../schema/release';
-import { cappedBy, limitsFor } from '../stream/context';
-import type { ConsumerContext } from './context';
-import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
+import type { Count, Limit } from '#domain/base/count.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import { hasFix } from '#domain/config/schema/release.ts';
+import { cappedBy, limitsFor } from '#domain/config/stream/context.ts';
+import type { ConsumerContext } from './context.ts';
+import { isPush, nameOfConsumer, type ConsumerConfig } from './fields.ts';
 
 /**
  * Applies the server's defaults and overrides (`setConsumerConfigDefaults`, 2.15.1).

@@ -1,6 +1,6 @@
-import { defaults } from '../schema/config';
-import { minute, second } from '../schema/duration';
-import type { ConfigFields, ConfigOf, EditRestriction, EditRule, PathIn } from '../schema/field';
+import { defaults } from '#domain/config/schema/config.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import type { ConfigFields, ConfigOf, EditRestriction, EditRule, PathIn } from '#domain/config/schema/field.ts';
 import {
   choice,
   count,
@@ -15,7 +15,7 @@ import {
   text,
   texts,
   time,
-} from '../schema/shape';
+} from '#domain/config/schema/shape.ts';
 
 /*
  * Every field of nats-server's `ConsumerConfig` up to 2.15, in form order; sources as for `streamFields`.

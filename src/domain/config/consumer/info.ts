@@ -1,6 +1,6 @@
-import type { Count } from '../../base/count';
-import type { ServerName } from '../../base/ids';
-import type { DurationMs, ServerMs } from '../../base/time';
+import type { Count } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
 
 /** A consumer's current state, as reported by its leader. */
 export interface ConsumerFacts extends ConsumerProgress {

@@ -1,7 +1,7 @@
-import type { KubernetesExport } from '../schema/export';
-import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
-import { kubernetesResource } from '../schema/resources';
-import { consumerFields, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
+import type { KubernetesExport } from '#domain/config/schema/export.ts';
+import { exportFields, goDurationJson, type ExportFieldNames } from '#domain/config/schema/export-values.ts';
+import { kubernetesResource } from '#domain/config/schema/resources.ts';
+import { consumerFields, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields.ts';
 
 /*
  * NACK's `Consumer` resource (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29). It supports only durable

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { fc, test } from '../../../testing/property';
-import { limitsOf } from '../../../testing/server-limits';
-import { streamName } from '../../base/ids';
-import { parseVersion } from '../../base/version';
-import { minute, second } from '../schema/duration';
-import { jsonText } from '../schema/json-text';
-import type { Limits } from '../stream/context';
-import { streamConfig } from '../stream/fields';
-import { compareConsumerConfig } from './compare-consumer';
-import { consumerChanges } from './diff';
-import { effectiveConsumer } from './effective';
-import { consumerConfig, consumerFields, type ConsumerConfig } from './fields';
-import { consumerRules } from './rules';
-import { validateConsumer } from './validate';
-import { consumerSettings, readConsumerConfig } from './wire';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { fc, test } from '#testing/property.ts';
+import { limitsOf } from '#testing/server-limits.ts';
+import { streamName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { Limits } from '#domain/config/stream/context.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { compareConsumerConfig } from './compare-consumer.ts';
+import { consumerChanges } from './diff.ts';
+import { effectiveConsumer } from './effective.ts';
+import { consumerConfig, consumerFields, type ConsumerConfig } from './fields.ts';
+import { consumerRules } from './rules.ts';
+import { validateConsumer } from './validate.ts';
+import { consumerSettings, readConsumerConfig } from './wire.ts';
 
 const stream = streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 });
 const world = {

@@ -1,13 +1,13 @@
-import type { Count } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '../../base/shell';
-import { defaults } from '../schema/config';
-import { goDuration } from '../schema/duration';
-import type { NatsCommand } from '../schema/export';
-import { jsonText } from '../schema/json-text';
-import { metadataOptions } from '../stream/nats-command';
-import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
-import { consumerSettings } from './wire';
+import type { Count } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '#domain/base/shell.ts';
+import { defaults } from '#domain/config/schema/config.ts';
+import { goDuration } from '#domain/config/schema/duration.ts';
+import type { NatsCommand } from '#domain/config/schema/export.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { metadataOptions } from '#domain/config/stream/nats-command.ts';
+import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields.ts';
+import { consumerSettings } from './wire.ts';
 
 /*
  * `nats consumer add` in natscli 0.4.0 (cli/consumer_command.go). If options cannot express the configuration, it is

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { consumerSamples, moreConsumerSamples } from '../../../testing/asset-config/consumer-samples';
-import { parseVersion } from '../../base/version';
-import type { SinceRelease } from '../schema/field';
-import { streamConfig } from '../stream/fields';
-import { consumerConfig, consumerFields, type ConsumerConfig } from './fields';
-import { natsConsumerAdd } from './nats-command';
-import { consumerTemplates } from './templates';
-import { validateConsumer } from './validate';
+import { consumerSamples, moreConsumerSamples } from '#testing/asset-config/consumer-samples.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { SinceRelease } from '#domain/config/schema/field.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { consumerConfig, consumerFields, type ConsumerConfig } from './fields.ts';
+import { natsConsumerAdd } from './nats-command.ts';
+import { consumerTemplates } from './templates.ts';
+import { validateConsumer } from './validate.ts';
 
 /** The last version of the previous release line. */
 const before: Readonly<Record<Exclude<SinceRelease, '2.9'>, string>> = {

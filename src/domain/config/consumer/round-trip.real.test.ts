@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { startConfigTestbed, type ConfigTestbed } from '../../../testing/asset-config/cluster';
-import { consumerSamples, moreConsumerSamples } from '../../../testing/asset-config/consumer-samples';
-import { testbedLimits } from '../../../testing/asset-config/stream-world';
-import { parseVersion } from '../../base/version';
-import { draftsOf, readDrafts } from '../form/draft';
-import { supportsRelease } from '../schema/release';
-import { effectiveStream } from '../stream/effective';
-import { streamConfig } from '../stream/fields';
-import { streamRequest } from '../stream/wire';
-import { effectiveConsumer } from './effective';
-import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } from './fields';
-import { consumerTemplates } from './templates';
-import { consumerRequest, readConsumerConfig } from './wire';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { startConfigTestbed, type ConfigTestbed } from '#testing/asset-config/cluster.ts';
+import { consumerSamples, moreConsumerSamples } from '#testing/asset-config/consumer-samples.ts';
+import { testbedLimits } from '#testing/asset-config/stream-world.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { draftsOf, readDrafts } from '#domain/config/form/draft.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import { effectiveStream } from '#domain/config/stream/effective.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
+import { effectiveConsumer } from './effective.ts';
+import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } from './fields.ts';
+import { consumerTemplates } from './templates.ts';
+import { consumerRequest, readConsumerConfig } from './wire.ts';
 
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: ConsumerConfig) => readDrafts(consumerFields, draftsOf(consumerFields, config)).config;

@@ -1,11 +1,11 @@
-import { compare } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { minute, second } from '../schema/duration';
-import { hasFix } from '../schema/release';
-import { overlapBetween } from '../../base/subjects';
-import type { ConsumerContext } from './context';
-import { filtersOf, isPush, nameOfConsumer, type ConsumerConfig } from './fields';
-import type { ConsumerProblemCollector } from './rules';
+import { compare } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import { hasFix } from '#domain/config/schema/release.ts';
+import { overlapBetween } from '#domain/base/subjects.ts';
+import type { ConsumerContext } from './context.ts';
+import { filtersOf, isPush, nameOfConsumer, type ConsumerConfig } from './fields.ts';
+import type { ConsumerProblemCollector } from './rules.ts';
 
 /**
  * Checks acknowledgement and redelivery settings. `given` is the requested configuration, `config` the effective one.

@@ -1,7 +1,7 @@
-import { compare } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { codeOfUnknownField, supportsRelease, unsupportedFields } from '../schema/release';
-import { isServerMetadata } from '../schema/server-metadata';
+import { compare } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { codeOfUnknownField, supportsRelease, unsupportedFields } from '#domain/config/schema/release.ts';
+import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
 import {
   isAssetName,
   isSendable,
@@ -9,12 +9,12 @@ import {
   maxMetadataBytes,
   maxNameBytes,
   utf8Bytes,
-} from '../../base/subjects';
-import { exceeds, isLimit, limitsFor } from '../stream/context';
-import type { ConsumerContext } from './context';
-import { effectiveConsumer } from './effective';
-import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerPath } from './fields';
-import type { ConsumerProblemCollector } from './rules';
+} from '#domain/base/subjects.ts';
+import { exceeds, isLimit, limitsFor } from '#domain/config/stream/context.ts';
+import type { ConsumerContext } from './context.ts';
+import { effectiveConsumer } from './effective.ts';
+import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerPath } from './fields.ts';
+import type { ConsumerProblemCollector } from './rules.ts';
 
 /**
  * Checks names, text sizes, integer ranges, and fields newer than the servers.

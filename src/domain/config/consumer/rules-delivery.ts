@@ -1,10 +1,10 @@
-import { goDuration, millisecond } from '../schema/duration';
-import { hasFix, supportsRelease } from '../schema/release';
-import { isLiteral, isReservedSubject, isSubject, isSubset, subjectsOverlap } from '../../base/subjects';
-import { exceeds, limitsFor } from '../stream/context';
-import type { ConsumerContext } from './context';
-import { isPush, type ConsumerConfig, type ConsumerPath } from './fields';
-import type { ConsumerProblemCollector } from './rules';
+import { goDuration, millisecond } from '#domain/config/schema/duration.ts';
+import { hasFix, supportsRelease } from '#domain/config/schema/release.ts';
+import { isLiteral, isReservedSubject, isSubject, isSubset, subjectsOverlap } from '#domain/base/subjects.ts';
+import { exceeds, limitsFor } from '#domain/config/stream/context.ts';
+import type { ConsumerContext } from './context.ts';
+import { isPush, type ConsumerConfig, type ConsumerPath } from './fields.ts';
+import type { ConsumerProblemCollector } from './rules.ts';
 
 /**
  * Checks the push or pull settings. `config` is the effective configuration.

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { consumerName } from '../../base/ids';
-import { parseVersion } from '../../base/version';
-import { hour, second } from '../schema/duration';
-import { streamConfig } from '../stream/fields';
-import type { ConsumerContext } from './context';
-import { consumerChanges } from './diff';
-import { effectiveConsumer } from './effective';
-import { consumerConfig, consumerFields, type ConsumerConfig, type ConsumerField } from './fields';
-import { validateConsumer } from './validate';
+import { consumerName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { hour, second } from '#domain/config/schema/duration.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import type { ConsumerContext } from './context.ts';
+import { consumerChanges } from './diff.ts';
+import { effectiveConsumer } from './effective.ts';
+import { consumerConfig, consumerFields, type ConsumerConfig, type ConsumerField } from './fields.ts';
+import { validateConsumer } from './validate.ts';
 
 type Given = Partial<ConsumerConfig>;
 

@@ -1,11 +1,11 @@
-import { deepEqual } from '../../base/equality';
-import { mayHaveFault, type Version } from '../../base/version';
-import { canonicalTime } from '../schema/canonical-time';
-import { hasFix } from '../schema/release';
-import type { ConsumerContext } from './context';
-import { effectiveConsumer } from './effective';
-import { filtersOf, isPush, type ConsumerConfig } from './fields';
-import type { ConsumerProblemCollector } from './rules';
+import { deepEqual } from '#domain/base/equality.ts';
+import { mayHaveFault, type Version } from '#domain/base/version.ts';
+import { canonicalTime } from '#domain/config/schema/canonical-time.ts';
+import { hasFix } from '#domain/config/schema/release.ts';
+import type { ConsumerContext } from './context.ts';
+import { effectiveConsumer } from './effective.ts';
+import { filtersOf, isPush, type ConsumerConfig } from './fields.ts';
+import type { ConsumerProblemCollector } from './rules.ts';
 
 /**
  * Fields that an update cannot change (`checkNewConsumerConfig`).

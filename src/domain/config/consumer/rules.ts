@@ -5,8 +5,8 @@ import {
   warningOnly,
   type RuleTable,
   type ValidationProblem,
-} from '../schema/problem';
-import type { ConsumerPath } from './fields';
+} from '#domain/config/schema/problem.ts';
+import type { ConsumerPath } from './fields.ts';
 
 /** The validation rules for a consumer configuration, with the server's error codes (2.15.1). */
 export const consumerRules = {

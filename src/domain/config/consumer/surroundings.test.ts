@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { bareContext as context, consumerOf as of } from '../../../testing/asset-config/one-consumer';
-import { limitsOf } from '../../../testing/server-limits';
-import { consumerName } from '../../base/ids';
-import { second } from '../schema/duration';
-import type { AccountLimits, Limits } from '../stream/context';
-import type { StreamConfig } from '../stream/fields';
-import type { ConsumerContext } from './context';
-import type { ConsumerConfig } from './fields';
-import { validateConsumer } from './validate';
+import { bareContext as context, consumerOf as of } from '#testing/asset-config/one-consumer.ts';
+import { limitsOf } from '#testing/server-limits.ts';
+import { consumerName } from '#domain/base/ids.ts';
+import { second } from '#domain/config/schema/duration.ts';
+import type { AccountLimits, Limits } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { ConsumerContext } from './context.ts';
+import type { ConsumerConfig } from './fields.ts';
+import { validateConsumer } from './validate.ts';
 
 type Given = Partial<ConsumerConfig>;
 

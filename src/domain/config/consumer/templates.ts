@@ -1,6 +1,6 @@
-import { durationNs, minute, second } from '../schema/duration';
-import type { SinceRelease } from '../schema/field';
-import { consumerConfig, type ConsumerConfig } from './fields';
+import { durationNs, minute, second } from '#domain/config/schema/duration.ts';
+import type { SinceRelease } from '#domain/config/schema/field.ts';
+import { consumerConfig, type ConsumerConfig } from './fields.ts';
 
 /** Proven settings for one use case, as an editable starting point. */
 export interface ConsumerTemplate {

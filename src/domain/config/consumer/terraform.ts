@@ -1,9 +1,9 @@
-import { wholeSeconds } from '../schema/duration';
-import type { ExportedConfig } from '../schema/export';
-import { exportFields, type ExportFieldNames } from '../schema/export-values';
-import { terraformResource } from '../schema/resources';
-import type { Json } from '../schema/write';
-import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
+import { wholeSeconds } from '#domain/config/schema/duration.ts';
+import type { ExportedConfig } from '#domain/config/schema/export.ts';
+import { exportFields, type ExportFieldNames } from '#domain/config/schema/export-values.ts';
+import { terraformResource } from '#domain/config/schema/resources.ts';
+import type { Json } from '#domain/config/schema/write.ts';
+import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields.ts';
 
 /*
  * The `jetstream_consumer` resource of the Terraform provider `nats-io/jetstream` (main of 2026-07-03). It supports

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { brokenConsumer, consumerBreakages } from '../../../testing/asset-config/consumer-breakages';
-import { accountOf, consumerContext, type ConsumerCase } from '../../../testing/asset-config/consumer-world';
-import { Random } from '../../../testing/asset-config/random';
-import { testbedLimits } from '../../../testing/asset-config/stream-world';
-import { minute, second } from '../schema/duration';
-import { consumerConfig, type ConsumerConfig } from './fields';
-import { consumerRules, type ConsumerRule } from './rules';
-import { validateConsumer } from './validate';
+import { brokenConsumer, consumerBreakages } from '#testing/asset-config/consumer-breakages.ts';
+import { accountOf, consumerContext, type ConsumerCase } from '#testing/asset-config/consumer-world.ts';
+import { Random } from '#testing/asset-config/random.ts';
+import { testbedLimits } from '#testing/asset-config/stream-world.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import { consumerConfig, type ConsumerConfig } from './fields.ts';
+import { consumerRules, type ConsumerRule } from './rules.ts';
+import { validateConsumer } from './validate.ts';
 
 const problemsOf = (tried: ConsumerCase, version = '2.15.3') =>
   validateConsumer(tried.config, consumerContext(tried, testbedLimits[accountOf(tried.home)], version));

@@ -1,11 +1,11 @@
-import type { ConsumerContext } from './context';
-import { effectiveConsumer } from './effective';
-import type { ConsumerConfig } from './fields';
-import { ConsumerProblemCollector, type ConsumerProblem } from './rules';
-import { checkAcks, checkPriority, checkWorkQueue } from './rules-acks';
-import { checkCapacity, checkIdentity } from './rules-basic';
-import { checkDelivery, checkFilters } from './rules-delivery';
-import { checkEdit } from './rules-edit';
+import type { ConsumerContext } from './context.ts';
+import { effectiveConsumer } from './effective.ts';
+import type { ConsumerConfig } from './fields.ts';
+import { ConsumerProblemCollector, type ConsumerProblem } from './rules.ts';
+import { checkAcks, checkPriority, checkWorkQueue } from './rules-acks.ts';
+import { checkCapacity, checkIdentity } from './rules-basic.ts';
+import { checkDelivery, checkFilters } from './rules-delivery.ts';
+import { checkEdit } from './rules-edit.ts';
 
 /**
  * Finds what a server would reject, plus warnings, before a configuration is sent. Follows nats-server 2.15.1

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { test } from '../../../testing/property';
-import { isConfig } from '../schema/config';
-import { jsonText, parseJsonText } from '../schema/json-text';
-import { isServerMetadata } from '../schema/server-metadata';
-import { consumerConfig, consumerFields } from './fields';
-import { consumerRequest, consumerSettings, readConsumerConfig } from './wire';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { test } from '#testing/property.ts';
+import { isConfig } from '#domain/config/schema/config.ts';
+import { jsonText, parseJsonText } from '#domain/config/schema/json-text.ts';
+import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
+import { consumerConfig, consumerFields } from './fields.ts';
+import { consumerRequest, consumerSettings, readConsumerConfig } from './wire.ts';
 
 const read = (text: string) => {
   const parsed = parseJsonText(text);

@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import { readConfig, type ParsedConfig, type UnknownField } from '../schema/read';
-import { writeConfig, type JsonObject } from '../schema/write';
-import { consumerFields, type ConsumerConfig } from './fields';
+import { isRecord } from '#lib/is-record.ts';
+import { readConfig, type ParsedConfig, type UnknownField } from '#domain/config/schema/read.ts';
+import { writeConfig, type JsonObject } from '#domain/config/schema/write.ts';
+import { consumerFields, type ConsumerConfig } from './fields.ts';
 
 /**
  * Parses a consumer configuration from a server, or as `nats consumer add --config` accepts it: bare, or within the

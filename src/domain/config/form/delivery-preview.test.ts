@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { consumerConfig, type ConsumerConfig } from '../consumer/fields';
-import { minute, second } from '../schema/duration';
-import { previewDeliveries, redeliverySchedule } from './delivery-preview';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import { previewDeliveries, redeliverySchedule } from './delivery-preview.ts';
 
 /** Sequences in delivery order. */
 function delivered(config: Partial<ConsumerConfig>): readonly number[] {

@@ -1,5 +1,5 @@
-import { count, type Count } from '../../base/count';
-import type { ConsumerConfig } from '../consumer/fields';
+import { count, type Count } from '#domain/base/count.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
 
 /** A message in the example stream that illustrates deliveries. */
 interface Example {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Random } from '../../../testing/asset-config/random';
-import { anyStream } from '../../../testing/asset-config/random-stream';
-import { consumerConfig, consumerFields } from '../consumer/fields';
-import { consumerTemplates } from '../consumer/templates';
-import { streamConfig, streamFields } from '../stream/fields';
-import { streamTemplates } from '../stream/templates';
-import { blankDrafts, draftsOf, readDrafts, restoreDrafts } from './draft';
+import { Random } from '#testing/asset-config/random.ts';
+import { anyStream } from '#testing/asset-config/random-stream.ts';
+import { consumerConfig, consumerFields } from '#domain/config/consumer/fields.ts';
+import { consumerTemplates } from '#domain/config/consumer/templates.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { streamTemplates } from '#domain/config/stream/templates.ts';
+import { blankDrafts, draftsOf, readDrafts, restoreDrafts } from './draft.ts';
 
 const origin = { name: 'A', replicas: 3, origins: ['B'] };
 

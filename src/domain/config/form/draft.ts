@@ -1,8 +1,8 @@
-import { isRecord } from '../../../lib/is-record';
-import type { Result } from '../../../lib/result';
-import type { Count } from '../../base/count';
-import { assertConfig } from '../schema/config';
-import type { ConfigOf, Shape, Shapes } from '../schema/field';
+import { isRecord } from '#lib/is-record.ts';
+import type { Result } from '#lib/result.ts';
+import type { Count } from '#domain/base/count.ts';
+import { assertConfig } from '#domain/config/schema/config.ts';
+import type { ConfigOf, Shape, Shapes } from '#domain/config/schema/field.ts';
 import {
   bytesText,
   durationText,
@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseTimestamp,
   type UnitFault,
-} from './units';
+} from './units.ts';
 
 /**
  * A field's form value: strings (numbers with their units, lists as lines), booleans for switches, objects for parts.

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { fc, test, tries } from '../../../testing/property';
-import { minute } from '../schema/duration';
-import { streamConfig, streamFields, type StreamConfig } from '../stream/fields';
-import { draftsOf, type Drafts } from './draft';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { minute } from '#domain/config/schema/duration.ts';
+import { streamConfig, streamFields, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { draftsOf, type Drafts } from './draft.ts';
 import {
   beginEdit,
   conflictsOf,
@@ -12,7 +12,7 @@ import {
   resolveConflict,
   typedFields,
   type ConfigEdit,
-} from './edit';
+} from './edit.ts';
 
 type StreamEdit = ConfigEdit<typeof streamFields>;
 const opened = streamConfig({ name: 'S', subjects: ['a'], maxAge: 60 * minute, metadata: { ' odd ': 'x' } });

@@ -1,8 +1,8 @@
-import { deepEqual } from '../../base/equality';
-import { assertConfig } from '../schema/config';
-import type { ConfigFields, ConfigOf } from '../schema/field';
-import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts } from './draft';
-import { isConflict, mergeValue, type MergeResult } from './merge';
+import { deepEqual } from '#domain/base/equality.ts';
+import { assertConfig } from '#domain/config/schema/config.ts';
+import type { ConfigFields, ConfigOf } from '#domain/config/schema/field.ts';
+import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts } from './draft.ts';
+import { isConflict, mergeValue, type MergeResult } from './merge.ts';
 
 /*
  * Edits an existing configuration that others may change concurrently. The edit consists of only the fields that the

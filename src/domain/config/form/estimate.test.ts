@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { streamConfig } from '../stream/fields';
-import { estimateStorage } from './estimate';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { estimateStorage } from './estimate.ts';
 
 const stated = { rate: 100, size: 970 };
 

@@ -1,4 +1,4 @@
-import { approximate, type Count, type Limit } from '../../base/count';
+import { approximate, type Count, type Limit } from '#domain/base/count.ts';
 
 /** A stream's projected storage for a given message rate and size. */
 export interface StorageEstimate {

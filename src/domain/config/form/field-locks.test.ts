@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseVersion } from '../../base/version';
-import { consumerConfig, consumerFields } from '../consumer/fields';
-import { streamConfig, streamFields } from '../stream/fields';
-import { streamTemplates } from '../stream/templates';
-import { locksOf } from './field-locks';
+import { parseVersion } from '#domain/base/version.ts';
+import { consumerConfig, consumerFields } from '#domain/config/consumer/fields.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { streamTemplates } from '#domain/config/stream/templates.ts';
+import { locksOf } from './field-locks.ts';
 
 const newest = parseVersion('2.15.1');
 

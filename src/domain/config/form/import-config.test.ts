@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { consumerConfig } from '../consumer/fields';
-import { kubernetesConsumer } from '../consumer/kubernetes';
-import { natsConsumerAdd } from '../consumer/nats-command';
-import { terraformConsumer } from '../consumer/terraform';
-import { consumerSettings } from '../consumer/wire';
-import { jsonText } from '../schema/json-text';
-import { streamConfig } from '../stream/fields';
-import { kubernetesStream } from '../stream/kubernetes';
-import { natsStreamAdd, natsStreamEdit } from '../stream/nats-command';
-import { terraformStream } from '../stream/terraform';
-import { streamRequest } from '../stream/wire';
-import { importConfig } from './import-config';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import { kubernetesConsumer } from '#domain/config/consumer/kubernetes.ts';
+import { natsConsumerAdd } from '#domain/config/consumer/nats-command.ts';
+import { terraformConsumer } from '#domain/config/consumer/terraform.ts';
+import { consumerSettings } from '#domain/config/consumer/wire.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { kubernetesStream } from '#domain/config/stream/kubernetes.ts';
+import { natsStreamAdd, natsStreamEdit } from '#domain/config/stream/nats-command.ts';
+import { terraformStream } from '#domain/config/stream/terraform.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
+import { importConfig } from './import-config.ts';
 
 const read = (text: string) => importConfig(text, 'stream');
 const config = streamConfig({ name: 'S', subjects: ['s.>'], maxAge: 31_536_000_000_000_000n });

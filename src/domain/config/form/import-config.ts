@@ -1,13 +1,13 @@
-import { err, ok, type Result } from '../../../lib/result';
-import { deepEqual } from '../../base/equality';
-import { consumerFields } from '../consumer/fields';
-import type { ConfigOf, Shape } from '../schema/field';
-import { maxConfigTextLength, parseJsonText } from '../schema/json-text';
-import { readConfig, type InvalidField, type ParsedConfig } from '../schema/read';
-import { streamFields } from '../stream/fields';
-import { jsonFault, type JsonFault } from './json-fault';
-import { countKnownFields, normalizeConfig } from './normalize-config';
-import { detectOtherDocument, extractConfig, type OtherDocument } from './other-document';
+import { err, ok, type Result } from '#lib/result.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import type { ConfigOf, Shape } from '#domain/config/schema/field.ts';
+import { maxConfigTextLength, parseJsonText } from '#domain/config/schema/json-text.ts';
+import { readConfig, type InvalidField, type ParsedConfig } from '#domain/config/schema/read.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { jsonFault, type JsonFault } from './json-fault.ts';
+import { countKnownFields, normalizeConfig } from './normalize-config.ts';
+import { detectOtherDocument, extractConfig, type OtherDocument } from './other-document.ts';
 
 const catalogues = { stream: streamFields, consumer: consumerFields } as const;
 export type Asset = keyof typeof catalogues;

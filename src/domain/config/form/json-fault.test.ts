@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, tries } from '../../../testing/property';
-import { jsonFault } from './json-fault';
+import { fc, tries } from '#testing/property.ts';
+import { jsonFault } from './json-fault.ts';
 
 describe('locating a JSON syntax error', () => {
   it.each([

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { fc, test, tries } from '../../../testing/property';
-import { defaults } from '../schema/config';
-import { streamFields } from '../stream/fields';
-import { isConflict, mergeValue, type MergeResult, type MergeSides } from './merge';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { defaults } from '#domain/config/schema/config.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { isConflict, mergeValue, type MergeResult, type MergeSides } from './merge.ts';
 
 const both = (value: unknown): MergeResult => ({ typed: value, present: value });
 const subjects = (sides: MergeSides) => mergeValue(streamFields.subjects, sides);

@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/equality';
-import type { Shape } from '../schema/field';
-import { sourceIdentities } from './source-identity';
+import { isRecord } from '#lib/is-record.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { Shape } from '#domain/config/schema/field.ts';
+import { sourceIdentities } from './source-identity.ts';
 
 /** The inputs of a three-way merge of one value. */
 export interface MergeSides {

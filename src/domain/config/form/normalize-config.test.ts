@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { isRecord } from '../../../lib/is-record';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { test } from '../../../testing/property';
-import { consumerFields } from '../consumer/fields';
-import { readConfig } from '../schema/read';
-import { writeConfig } from '../schema/write';
-import { streamFields } from '../stream/fields';
-import { normalizeConfig } from './normalize-config';
+import { isRecord } from '#lib/is-record.ts';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { test } from '#testing/property.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import { readConfig } from '#domain/config/schema/read.ts';
+import { writeConfig } from '#domain/config/schema/write.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { normalizeConfig } from './normalize-config.ts';
 
 const read = (json: object) => readConfig(streamFields, normalizeConfig(streamFields, isRecord(json) ? json : {}));
 const hour = 3_600_000_000_000;

@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import { count } from '../../base/count';
-import type { Shape, Shapes } from '../schema/field';
-import { parseBytes, parseDuration } from './units';
+import { isRecord } from '#lib/is-record.ts';
+import { count } from '#domain/base/count.ts';
+import type { Shape, Shapes } from '#domain/config/schema/field.ts';
+import { parseBytes, parseDuration } from './units.ts';
 
 type JsonRecord = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,5 @@
-import { isRecord } from '../../../lib/is-record';
-import { err, ok, type Result } from '../../../lib/result';
+import { isRecord } from '#lib/is-record.ts';
+import { err, ok, type Result } from '#lib/result.ts';
 
 /** Documents that users are likely to paste instead of a configuration, recognised so that the error can name them. */
 export type OtherDocument =

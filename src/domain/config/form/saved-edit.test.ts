@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { fc, test, tries } from '../../../testing/property';
-import { hour, minute } from '../schema/duration';
-import { streamConfig, streamFields } from '../stream/fields';
-import { beginEdit, rebaseEdit } from './edit';
-import { legacyDraftFields, readSavedEdit, toSavedEdit } from './saved-edit';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { fc, test, tries } from '#testing/property.ts';
+import { hour, minute } from '#domain/config/schema/duration.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { beginEdit, rebaseEdit } from './edit.ts';
+import { legacyDraftFields, readSavedEdit, toSavedEdit } from './saved-edit.ts';
 
 const someConfig = anyConfig(streamFields);
 

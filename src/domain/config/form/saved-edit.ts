@@ -1,11 +1,11 @@
-import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/equality';
-import type { ConfigFields, ConfigOf } from '../schema/field';
-import { jsonText, parseJsonText } from '../schema/json-text';
-import { readConfig } from '../schema/read';
-import { writeConfig } from '../schema/write';
-import { draftsOf, readDrafts, restoreDrafts, type Draft } from './draft';
-import { typedFields, type ConfigEdit } from './edit';
+import { isRecord } from '#lib/is-record.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ConfigFields, ConfigOf } from '#domain/config/schema/field.ts';
+import { jsonText, parseJsonText } from '#domain/config/schema/json-text.ts';
+import { readConfig } from '#domain/config/schema/read.ts';
+import { writeConfig } from '#domain/config/schema/write.ts';
+import { draftsOf, readDrafts, restoreDrafts, type Draft } from './draft.ts';
+import { typedFields, type ConfigEdit } from './edit.ts';
 
 /*
  * Serialises an edit for browser storage: the changed fields, and the starting configurations in wire format so that

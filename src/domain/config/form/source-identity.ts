@@ -1,4 +1,4 @@
-import { isRecord } from '../../../lib/is-record';
+import { isRecord } from '#lib/is-record.ts';
 
 /**
  * Keys that identify sources across versions of a list: the stream and its location, plus the filter if a stream

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { count } from '../../base/count';
-import { wordsOf } from './draft';
-import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseTimestamp } from './units';
+import { fc } from '#testing/property.ts';
+import { count } from '#domain/base/count.ts';
+import { wordsOf } from './draft.ts';
+import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseTimestamp } from './units.ts';
 
 const value = <T>(read: { ok: true; value: T } | { ok: false; error: string }): T | string =>
   read.ok ? read.value : read.error;

@@ -1,6 +1,6 @@
-import { err, ok, type Result } from '../../../lib/result';
-import { count, type Count } from '../../base/count';
-import { isTime } from '../schema/read';
+import { err, ok, type Result } from '#lib/result.ts';
+import { count, type Count } from '#domain/base/count.ts';
+import { isTime } from '#domain/config/schema/read.ts';
 
 /* Parses numbers with units, without rounding. The form echoes the result, so that a misread unit is noticed. */
 

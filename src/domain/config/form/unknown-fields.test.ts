@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { streamFields } from '../stream/fields';
-import { readStreamConfig } from '../stream/wire';
-import { relocateUnknownFields } from './unknown-fields';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { relocateUnknownFields } from './unknown-fields.ts';
 
 const present = readStreamConfig({
   name: 'S',

@@ -1,7 +1,7 @@
-import { deepEqual } from '../../base/equality';
-import type { ConfigFields, ConfigOf } from '../schema/field';
-import type { UnknownField } from '../schema/read';
-import { sourceIdentities } from './source-identity';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ConfigFields, ConfigOf } from '#domain/config/schema/field.ts';
+import type { UnknownField } from '#domain/config/schema/read.ts';
+import { sourceIdentities } from './source-identity.ts';
 
 /**
  * Maps the current configuration's unknown fields to their paths in an edited one. A field inside a list item moves, or

@@ -1,8 +1,8 @@
 /** What a change to a consumer removes from a stream with Interest or Work Queue retention. */
-import { add, compare, max, min, subtract, type Count } from '../../base/count';
-import { mayHaveFault, type ServerVersions } from '../../base/version';
-import { filtersOf, nameOfConsumer, type ConsumerConfig } from '../consumer/fields';
-import type { StreamSourceConfig } from '../stream/source-fields';
+import { add, compare, max, min, subtract, type Count } from '#domain/base/count.ts';
+import { mayHaveFault, type ServerVersions } from '#domain/base/version.ts';
+import { filtersOf, nameOfConsumer, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { StreamSourceConfig } from '#domain/config/stream/source-fields.ts';
 import {
   attemptsOf,
   covers,
@@ -13,7 +13,7 @@ import {
   mostUnkept,
   overlaps,
   unacknowledged,
-} from './interest';
+} from './interest.ts';
 import {
   between,
   none,
@@ -23,7 +23,7 @@ import {
   type CountBounds,
   type ConsumerInterest,
   type StoredMessages,
-} from './stored-messages';
+} from './stored-messages.ts';
 
 /** Over a longer range of sequences, servers do not look for the messages that a deleted consumer alone kept. */
 const longestCleanUp = 100_000;

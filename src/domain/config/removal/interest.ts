@@ -1,7 +1,7 @@
 /** Which stored messages consumers keep in a stream with Interest or Work Queue retention. */
-import { add, compare, max, min, subtract, type Count } from '../../base/count';
-import { isSubset, overlapBetween } from '../../base/subjects';
-import { filtersOf, type ConsumerConfig } from '../consumer/fields';
+import { add, compare, max, min, subtract, type Count } from '#domain/base/count.ts';
+import { isSubset, overlapBetween } from '#domain/base/subjects.ts';
+import { filtersOf, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
 import {
   between,
   storedBefore,
@@ -9,7 +9,7 @@ import {
   type CountBounds,
   type ConsumerInterest,
   type StoredMessages,
-} from './stored-messages';
+} from './stored-messages.ts';
 
 /** The messages that a consumer has yet to acknowledge. */
 export function unacknowledged({ facts }: ConsumerInterest): Count {

@@ -1,11 +1,11 @@
 /** What a stream's limits remove when they are changed. */
-import { approximate, compare, max, min, subtract, type Count, type Limit } from '../../base/count';
-import type { DurationMs } from '../../base/time';
-import { mayHaveFault, type ServerVersions } from '../../base/version';
-import { millisecond } from '../schema/duration';
-import { hasFix } from '../schema/release';
-import type { StreamEdit } from '../stream/diff';
-import type { StreamConfig, StreamField } from '../stream/fields';
+import { approximate, compare, max, min, subtract, type Count, type Limit } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { mayHaveFault, type ServerVersions } from '#domain/base/version.ts';
+import { millisecond } from '#domain/config/schema/duration.ts';
+import { hasFix } from '#domain/config/schema/release.ts';
+import type { StreamEdit } from '#domain/config/stream/diff.ts';
+import type { StreamConfig, StreamField } from '#domain/config/stream/fields.ts';
 import {
   between,
   exactly,
@@ -15,7 +15,7 @@ import {
   upTo,
   type CountBounds,
   type StoredMessages,
-} from './stored-messages';
+} from './stored-messages.ts';
 
 /** A changed setting that can remove messages. */
 export interface Cause {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { source } from '../../../testing/asset-config/sources';
-import { serverMs } from '../../base/time';
-import { parseVersion } from '../../base/version';
-import { consumerConfig, type ConsumerConfig } from '../consumer/fields';
-import { hour, minute, second } from '../schema/duration';
-import { streamConfig, type StreamConfig } from '../stream/fields';
+import { source } from '#testing/asset-config/sources.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { hour, minute, second } from '#domain/config/schema/duration.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
 
-import { removalOf, removingFields, type ContentChange } from './removal';
-import type { ConsumerInterest, StoredMessages } from './stored-messages';
+import { removalOf, removingFields, type ContentChange } from './removal.ts';
+import type { ConsumerInterest, StoredMessages } from './stored-messages.ts';
 
 const stored: StoredMessages = {
   ...{ messages: 100, bytes: 5000, firstSeq: 1, lastSeq: 100, subjectCount: 4, consumerCount: 1 },

@@ -1,12 +1,12 @@
 /** The one calculation of which stored messages a change removes. */
-import { max, min, subtract, type Count } from '../../base/count';
-import type { Removal } from '../../base/removal';
-import type { ConsumerConfig } from '../consumer/fields';
-import type { StreamEdit } from '../stream/diff';
-import type { StreamField } from '../stream/fields';
-import { byCreation, byDeletion, byReset, bySourcing, consumerCauses, type Sourcing } from './consumers';
-import { withoutInterest } from './interest';
-import { limitCauses, type Cause } from './limits';
+import { max, min, subtract, type Count } from '#domain/base/count.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { StreamEdit } from '#domain/config/stream/diff.ts';
+import type { StreamField } from '#domain/config/stream/fields.ts';
+import { byCreation, byDeletion, byReset, bySourcing, consumerCauses, type Sourcing } from './consumers.ts';
+import { withoutInterest } from './interest.ts';
+import { limitCauses, type Cause } from './limits.ts';
 import {
   asRemoval,
   between,
@@ -18,7 +18,7 @@ import {
   type ConsumerInterest,
   type StoredRange,
   type StoredMessages,
-} from './stored-messages';
+} from './stored-messages.ts';
 
 /** A change to a stream or a consumer. `consumer` is `null` if it does not respond. */
 export type ContentChange =

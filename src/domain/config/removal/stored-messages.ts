@@ -1,8 +1,8 @@
-import { add, compare, max, min, subtract, type Count } from '../../base/count';
-import type { Removal } from '../../base/removal';
-import type { ConsumerConfig } from '../consumer/fields';
-import type { ConsumerFacts } from '../consumer/info';
-import type { StoredData } from '../stream/stored-data';
+import { add, compare, max, min, subtract, type Count } from '#domain/base/count.ts';
+import type { Removal } from '#domain/base/removal.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
+import type { StoredData } from '#domain/config/stream/stored-data.ts';
 
 /** A consumer's settings and position, as its leader reports them. */
 export interface ConsumerInterest {

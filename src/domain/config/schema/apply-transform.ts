@@ -1,6 +1,6 @@
-import { fingerprint } from '../../../lib/fingerprint';
-import { isLiteral } from '../../base/subjects';
-import { callIn } from './transform';
+import { fingerprint } from '#lib/fingerprint.ts';
+import { isLiteral } from '#domain/base/subjects.ts';
+import { callIn } from './transform.ts';
 
 /**
  * What a mapping or a subject transform makes of a subject within its source. A token that depends on a wildcard of the

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig, anyText } from '../../../testing/asset-config/any-config';
-import { source } from '../../../testing/asset-config/sources';
-import { fc, test } from '../../../testing/property';
-import { deepEqual } from '../../base/equality';
-import { streamConfig, streamFields, type StreamConfig } from '../stream/fields';
-import { readStreamConfig } from '../stream/wire';
+import { anyConfig, anyText } from '#testing/asset-config/any-config.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { fc, test } from '#testing/property.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { streamConfig, streamFields, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
 import {
   blockingProblems,
   configChanges,
@@ -12,12 +12,12 @@ import {
   mergeUnknownFields,
   misreadProblems,
   readRequestedConfig,
-} from './compare-config';
-import type { ChangeMark } from './diff';
-import { jsonText } from './json-text';
-import { serverError, warningOnly } from './problem';
-import type { ParsedConfig, UnknownField } from './read';
-import { writeConfig, type Json } from './write';
+} from './compare-config.ts';
+import type { ChangeMark } from './diff.ts';
+import { jsonText } from './json-text.ts';
+import { serverError, warningOnly } from './problem.ts';
+import type { ParsedConfig, UnknownField } from './read.ts';
+import { writeConfig, type Json } from './write.ts';
 
 const free: ChangeMark = { kind: 'free' };
 const reading = (config: Partial<StreamConfig>, unknown: readonly UnknownField[] = []): ParsedConfig<StreamConfig> => ({

@@ -1,13 +1,13 @@
-import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/equality';
-import type { ServerName } from '../../base/ids';
-import { canonicalTime } from './canonical-time';
-import type { ChangeMark } from './diff';
-import type { ConfigOf, Shape, Shapes } from './field';
-import { jsonText, parseJsonText } from './json-text';
-import type { ValidationProblem } from './problem';
-import type { InvalidField, ParsedConfig, UnknownField } from './read';
-import { isObject, writeConfig, type Json, type JsonObject } from './write';
+import { isRecord } from '#lib/is-record.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { canonicalTime } from './canonical-time.ts';
+import type { ChangeMark } from './diff.ts';
+import type { ConfigOf, Shape, Shapes } from './field.ts';
+import { jsonText, parseJsonText } from './json-text.ts';
+import type { ValidationProblem } from './problem.ts';
+import type { InvalidField, ParsedConfig, UnknownField } from './read.ts';
+import { isObject, writeConfig, type Json, type JsonObject } from './write.ts';
 
 /**
  * A configuration as JSON with exact integers: `jsonText(streamRequest(config, unknown))`. Text, so that it can be

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { oneOfEach as fields } from '../../../testing/asset-config/one-of-each';
-import { fc, test } from '../../../testing/property';
-import { streamFields } from '../stream/fields';
-import { assertConfig, defaults, isConfig, isInteger } from './config';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { oneOfEach as fields } from '#testing/asset-config/one-of-each.ts';
+import { fc, test } from '#testing/property.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { assertConfig, defaults, isConfig, isInteger } from './config.ts';
 
 describe('a configuration', () => {
   test.prop([anyConfig(streamFields)])(

@@ -1,6 +1,6 @@
-import { invariant } from '../../../lib/invariant';
-import { isRecord } from '../../../lib/is-record';
-import type { ConfigOf, Shape, Shapes } from './field';
+import { invariant } from '#lib/invariant.ts';
+import { isRecord } from '#lib/is-record.ts';
+import type { ConfigOf, Shape, Shapes } from './field.ts';
 
 /** Every field at its default: how a server interprets `{}`. */
 export function defaults<F extends Shapes>(fields: F): ConfigOf<F> {

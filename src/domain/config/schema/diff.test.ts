@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { test } from '../../../testing/property';
-import { deepEqual } from '../../base/equality';
-import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../stream/fields';
-import { changesBetween, type ChangeMark } from './diff';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { test } from '#testing/property.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { streamConfig, streamFields, type StreamConfig, type StreamField } from '#domain/config/stream/fields.ts';
+import { changesBetween, type ChangeMark } from './diff.ts';
 
 describe('diffing two configurations', () => {
   const free: ChangeMark = { kind: 'free' };

@@ -1,5 +1,5 @@
-import { deepEqual } from '../../base/equality';
-import type { ConfigFields, ConfigOf, EditRule } from './field';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ConfigFields, ConfigOf, EditRule } from './field.ts';
 
 /** How the server treats a change. */
 export type ChangeMark =

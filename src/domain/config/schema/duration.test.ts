@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { count } from '../../base/count';
-import { day, durationNs, goDuration, hour, millisecond, minute, second, wholeSeconds } from './duration';
+import { fc, test } from '#testing/property.ts';
+import { count } from '#domain/base/count.ts';
+import { day, durationNs, goDuration, hour, millisecond, minute, second, wholeSeconds } from './duration.ts';
 
 /** Independent parser for Go's duration format. */
 function read(text: string): bigint {

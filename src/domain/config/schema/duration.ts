@@ -1,5 +1,5 @@
-import { count, type Count } from '../../base/count';
-import type { DurationNs } from '../../base/time';
+import { count, type Count } from '#domain/base/count.ts';
+import type { DurationNs } from '#domain/base/time.ts';
 
 export const microsecond = 1_000;
 export const millisecond = 1_000 * microsecond;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { oneOfEach as fields } from '../../../testing/asset-config/one-of-each';
-import { defaults } from './config';
-import { goDuration } from './duration';
-import { exportFields, exportValue } from './export-values';
+import { oneOfEach as fields } from '#testing/asset-config/one-of-each.ts';
+import { defaults } from './config.ts';
+import { goDuration } from './duration.ts';
+import { exportFields, exportValue } from './export-values.ts';
 
 describe("a value in another tool's format", () => {
   const spelled = (field: keyof typeof fields, value: unknown) => exportValue(fields[field], value, goDuration);

@@ -1,11 +1,11 @@
-import { isRecord } from '../../../lib/is-record';
-import type { Count } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import type { DurationNs } from '../../base/time';
-import { isInteger } from './config';
-import { goDuration } from './duration';
-import type { Shape, Shapes } from './field';
-import type { Json } from './write';
+import { isRecord } from '#lib/is-record.ts';
+import type { Count } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import { isInteger } from './config.ts';
+import { goDuration } from './duration.ts';
+import type { Shape, Shapes } from './field.ts';
+import type { Json } from './write.ts';
 
 /** A Go duration string, as used in Kubernetes resources. */
 export const goDurationJson = (value: DurationNs): Json => goDuration(value);

@@ -1,5 +1,5 @@
-import type { Count, Limit } from '../../base/count';
-import type { DurationNs } from '../../base/time';
+import type { Count, Limit } from '#domain/base/count.ts';
+import type { DurationNs } from '#domain/base/time.ts';
 
 /** The nats-server release that first supports a field or one of its values. */
 export type SinceRelease = '2.9' | '2.10' | '2.11' | '2.12' | '2.12.5' | '2.14' | '2.15';

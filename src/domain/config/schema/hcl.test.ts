@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { anyJson, anyText } from '../../../testing/asset-config/any-config';
-import { readHcl } from '../../../testing/asset-config/hcl-reader';
-import { fc, test } from '../../../testing/property';
-import { hclText, type HclBlock } from './hcl';
+import { anyJson, anyText } from '#testing/asset-config/any-config.ts';
+import { readHcl } from '#testing/asset-config/hcl-reader.ts';
+import { fc, test } from '#testing/property.ts';
+import { hclText, type HclBlock } from './hcl.ts';
 
 const kind = fc.constantFrom('resource', 'source', 'subject_transform', 'max_age');
 const anyHead = fc.tuple(kind, fc.array(anyText, { maxLength: 2 })).map(([first, labels]) => [first, ...labels]);

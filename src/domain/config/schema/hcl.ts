@@ -1,5 +1,5 @@
-import { printable } from '../../../lib/plain-json';
-import { isList, isObject, type Json } from './write';
+import { printable } from '#lib/plain-json.ts';
+import { isList, isObject, type Json } from './write.ts';
 
 /** A Terraform (HCL) block with its attributes and nested blocks. */
 export interface HclBlock {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { anyJson, anyText } from '../../../testing/asset-config/any-config';
-import { test } from '../../../testing/property';
-import { jsonText, parseJsonText } from './json-text';
+import { anyJson, anyText } from '#testing/asset-config/any-config.ts';
+import { test } from '#testing/property.ts';
+import { jsonText, parseJsonText } from './json-text.ts';
 
 test.prop([anyJson])('writes standard JSON that round-trips without losing digits', (json) => {
   const text = jsonText(json);

@@ -1,6 +1,6 @@
-import { maxDepth } from '../../../lib/max-depth';
-import { err, ok, type Result } from '../../../lib/result';
-import { isList, isObject, type Json } from './write';
+import { maxDepth } from '#lib/max-depth.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { isList, isObject, type Json } from './write.ts';
 
 /** JSON with two-space indentation and exact big integers, which `JSON.stringify` cannot write. */
 export function jsonText(json: Json, indent = ''): string {

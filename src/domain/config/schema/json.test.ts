@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { streamConfig, streamFields } from '../stream/fields';
-import { readStreamConfig, streamRequest } from '../stream/wire';
-import { defaults, isConfig } from './config';
-import { parseJsonText } from './json-text';
-import { readConfig } from './read';
+import { fc, test } from '#testing/property.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { readStreamConfig, streamRequest } from '#domain/config/stream/wire.ts';
+import { defaults, isConfig } from './config.ts';
+import { parseJsonText } from './json-text.ts';
+import { readConfig } from './read.ts';
 
 test.prop([fc.string()])('parses or rejects any text without throwing', (text) => {
   expect(typeof parseJsonText(text).ok).toBe('boolean');

@@ -1,4 +1,4 @@
-import type { Count } from '../../base/count';
+import type { Count } from '#domain/base/count.ts';
 
 /** A value for a placeholder in a problem's message. */
 export type ProblemParameter = string | Count | readonly string[];

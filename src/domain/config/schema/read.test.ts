@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig, anyJson, anyText } from '../../../testing/asset-config/any-config';
-import { fc, test } from '../../../testing/property';
-import { consumerFields } from '../consumer/fields';
-import { streamConfig, streamFields } from '../stream/fields';
-import { jsonText, parseJsonText } from './json-text';
-import { isTime, readConfig, type InvalidField, type JsonPath } from './read';
-import { isServerMetadata } from './server-metadata';
-import { count, durations, entries, flag, limit, part, parts, subject, subjects, text, time } from './shape';
-import { isObject, writeConfig, type Json, type JsonObject } from './write';
+import { anyConfig, anyJson, anyText } from '#testing/asset-config/any-config.ts';
+import { fc, test } from '#testing/property.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { jsonText, parseJsonText } from './json-text.ts';
+import { isTime, readConfig, type InvalidField, type JsonPath } from './read.ts';
+import { isServerMetadata } from './server-metadata.ts';
+import { count, durations, entries, flag, limit, part, parts, subject, subjects, text, time } from './shape.ts';
+import { isObject, writeConfig, type Json, type JsonObject } from './write.ts';
 
 const readStream = (json: unknown) => readConfig(streamFields, json);
 const names = (places: readonly { readonly path: JsonPath }[]) => places.map(({ path }) => path.join('.'));

@@ -1,9 +1,9 @@
-import { isRecord } from '../../../lib/is-record';
-import { count, type Count, type Limit } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { assertConfig, defaults } from './config';
-import type { ConfigOf, Shape, Shapes } from './field';
-import { isServerMetadata } from './server-metadata';
+import { isRecord } from '#lib/is-record.ts';
+import { count, type Count, type Limit } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { assertConfig, defaults } from './config.ts';
+import type { ConfigOf, Shape, Shapes } from './field.ts';
+import { isServerMetadata } from './server-metadata.ts';
 
 /** A path into JSON, by wire names. */
 export type JsonPath = readonly (string | number)[];

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { source } from '../../../testing/asset-config/sources';
-import { test } from '../../../testing/property';
-import { parseVersion } from '../../base/version';
-import { streamConfig, streamFields } from '../stream/fields';
-import { defaults } from './config';
-import type { SinceRelease } from './field';
-import { codeOfUnknownField, hasFix, supportsRelease, unsupportedFields } from './release';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { test } from '#testing/property.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { defaults } from './config.ts';
+import type { SinceRelease } from './field.ts';
+import { codeOfUnknownField, hasFix, supportsRelease, unsupportedFields } from './release.ts';
 
 const releases: readonly SinceRelease[] = ['2.9', '2.10', '2.11', '2.12', '2.14', '2.15'];
 

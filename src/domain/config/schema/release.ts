@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/equality';
-import { compareVersions, type Version } from '../../base/version';
-import type { Shapes, SinceRelease } from './field';
+import { isRecord } from '#lib/is-record.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { compareVersions, type Version } from '#domain/base/version.ts';
+import type { Shapes, SinceRelease } from './field.ts';
 
 const releases: Readonly<Record<SinceRelease, Version>> = {
   '2.9': release(9),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { kubernetesResource, terraformResource } from './resources';
+import { kubernetesResource, terraformResource } from './resources.ts';
 
 const terraform = (name: string) => terraformResource('jetstream_stream', name, { attributes: [], blocks: [] });
 

@@ -3,11 +3,11 @@
  * applying it would overwrite the resource of another. Version 0.1.0 added none, and both tools delete what a renamed
  * resource stood for. So an export must also serve whoever has applied that earlier name.
  */
-import { fingerprint } from '../../../lib/fingerprint';
-import type { KubernetesExport } from './export';
-import { hclText, type HclBlock } from './hcl';
-import type { JsonObject } from './write';
-import { yamlText } from './yaml';
+import { fingerprint } from '#lib/fingerprint.ts';
+import type { KubernetesExport } from './export.ts';
+import { hclText, type HclBlock } from './hcl.ts';
+import type { JsonObject } from './write.ts';
+import { yamlText } from './yaml.ts';
 
 const isAscii = (name: string) => /^[ -~]*$/.test(name);
 const hostLetters = (name: string) => name.toLowerCase().replace(/[^a-z0-9-]+/g, '-');

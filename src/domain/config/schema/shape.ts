@@ -1,5 +1,5 @@
-import type { Limit } from '../../base/count';
-import type { PartName, Shapes, SinceRelease } from './field';
+import type { Limit } from '#domain/base/count.ts';
+import type { PartName, Shapes, SinceRelease } from './field.ts';
 
 /* Helpers for one-line catalogue entries. `wire` is the field's name in the server's JSON. */
 

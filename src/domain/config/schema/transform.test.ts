@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { anyText } from '../../../testing/asset-config/any-config';
-import { fc, test } from '../../../testing/property';
-import { parseVersion } from '../../base/version';
-import { isSubject } from '../../base/subjects';
-import { mappingFault, transformFault } from './transform';
+import { anyText } from '#testing/asset-config/any-config.ts';
+import { fc, test } from '#testing/property.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { mappingFault, transformFault } from './transform.ts';
 
 const fault = (source: string, destination: string) => mappingFault(source, destination, null)?.kind ?? null;
 

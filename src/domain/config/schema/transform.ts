@@ -1,5 +1,5 @@
-import type { Version } from '../../base/version';
-import { supportsRelease } from './release';
+import type { Version } from '#domain/base/version.ts';
+import { supportsRelease } from './release.ts';
 
 /*
  * Validates subject transforms as nats-server does (2.15: `subject_transform.go`, `ValidateMapping`,

@@ -1,8 +1,8 @@
-import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/equality';
-import type { ConfigOf, Shape, Shapes } from './field';
-import type { JsonPath, UnknownField } from './read';
-import { isServerMetadata } from './server-metadata';
+import { isRecord } from '#lib/is-record.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ConfigOf, Shape, Shapes } from './field.ts';
+import type { JsonPath, UnknownField } from './read.ts';
+import { isServerMetadata } from './server-metadata.ts';
 
 /** A JSON value. Integers beyond 2^53 are `bigint`s, which `jsonText` can write. */
 export type Json = string | number | bigint | boolean | null | readonly Json[] | { readonly [key: string]: Json };

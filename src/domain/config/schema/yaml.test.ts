@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { anyJson, anyText } from '../../../testing/asset-config/any-config';
-import { readYaml } from '../../../testing/asset-config/yaml-reader';
-import { fc, test } from '../../../testing/property';
-import { yamlText } from './yaml';
+import { anyJson, anyText } from '#testing/asset-config/any-config.ts';
+import { readYaml } from '#testing/asset-config/yaml-reader.ts';
+import { fc, test } from '#testing/property.ts';
+import { yamlText } from './yaml.ts';
 
 test.prop([anyJson])('round-trips arbitrary strings and keys through YAML', (json) => {
   expect(readYaml(yamlText(json))).toEqual(json);

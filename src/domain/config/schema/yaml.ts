@@ -1,5 +1,5 @@
-import { printable } from '../../../lib/plain-json';
-import { isList, isObject, type Json } from './write';
+import { printable } from '#lib/plain-json.ts';
+import { isList, isObject, type Json } from './write.ts';
 
 /**
  * Writes plain objects and lists as YAML, for a Kubernetes resource. Ambiguous strings are written as JSON strings,

@@ -1,28 +1,28 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../../scripts/cluster/version.ts';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { newestLine } from '../../../../scripts/nats-server/lines.ts';
-import { size } from '../../../../scripts/test/sizes.ts';
-import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
-import { Random } from '../../../testing/asset-config/random';
-import { anyStream, brokenStream } from '../../../testing/asset-config/random-stream';
-import { blamedStreamFields } from '../../../testing/asset-config/stream-blame';
-import { streamBreakages } from '../../../testing/asset-config/stream-breakages';
+import { isAtLeast } from '#scripts/cluster/version.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { size } from '#scripts/test/sizes.ts';
+import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '#testing/asset-config/cluster.ts';
+import { Random } from '#testing/asset-config/random.ts';
+import { anyStream, brokenStream } from '#testing/asset-config/random-stream.ts';
+import { blamedStreamFields } from '#testing/asset-config/stream-blame.ts';
+import { streamBreakages } from '#testing/asset-config/stream-breakages.ts';
 import {
   accountNames,
   contextOf,
   testbedStreams,
   type StreamCase,
   type TestbedAccount,
-} from '../../../testing/asset-config/stream-world';
-import { parseVersion } from '../../base/version';
-import { jsonText } from '../schema/json-text';
-import { unsupportedFields } from '../schema/release';
-import type { Limits, PlacementScope } from './context';
-import { streamFields, type StreamConfig } from './fields';
-import type { StreamProblem } from './rules';
-import { isRefused, validateStream } from './validate';
-import { streamRequest } from './wire';
+} from '#testing/asset-config/stream-world.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { unsupportedFields } from '#domain/config/schema/release.ts';
+import type { Limits, PlacementScope } from './context.ts';
+import { streamFields, type StreamConfig } from './fields.ts';
+import type { StreamProblem } from './rules.ts';
+import { isRefused, validateStream } from './validate.ts';
+import { streamRequest } from './wire.ts';
 
 const isMatrix = size === 'verify';
 /** How often each rule is violated, and how many streams with mixed settings are tried. */

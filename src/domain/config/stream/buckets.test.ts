@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../../testing/server-limits';
-import { minute, second } from '../schema/duration';
-import { bucketOf } from '../../base/bucket-names';
-import { bucketPath, bucketProblems, emptyBuckets, keyValueStream, objectStream } from './buckets';
-import { effectiveStream } from './effective';
-import { streamConfig } from './fields';
+import { limitsOf } from '#testing/server-limits.ts';
+import { minute, second } from '#domain/config/schema/duration.ts';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { bucketPath, bucketProblems, emptyBuckets, keyValueStream, objectStream } from './buckets.ts';
+import { effectiveStream } from './effective.ts';
+import { streamConfig } from './fields.ts';
 
 describe('a key-value bucket', () => {
   const plain = { ...emptyBuckets.keyValue, name: 'CONFIG' };

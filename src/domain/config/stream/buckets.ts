@@ -1,8 +1,19 @@
-import { defaults } from '../schema/config';
-import type { ConfigFields, ConfigOf, EditRule } from '../schema/field';
-import { byteLimit, choice, count, duration, entries, flag, name, part, text, texts } from '../schema/shape';
-import type { BucketKind } from '../../base/bucket-names';
-import { streamConfig, type StreamConfig } from './fields';
+import { defaults } from '#domain/config/schema/config.ts';
+import type { ConfigFields, ConfigOf, EditRule } from '#domain/config/schema/field.ts';
+import {
+  byteLimit,
+  choice,
+  count,
+  duration,
+  entries,
+  flag,
+  name,
+  part,
+  text,
+  texts,
+} from '#domain/config/schema/shape.ts';
+import type { BucketKind } from '#domain/base/bucket-names.ts';
+import { streamConfig, type StreamConfig } from './fields.ts';
 
 /*
  * Buckets as clients create them (nats.go `jetstream/kv.go` and `object.go`, which the `nats` CLI uses, and nats.ws

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { aServer } from '../../../testing/asset-config/cluster';
-import { limitsOf } from '../../../testing/server-limits';
-import { domainName, streamName } from '../../base/ids';
-import { parseVersion } from '../../base/version';
-import { placementContext } from '../../cluster/placement/constraints';
-import type { ServerLimits } from '../../replies/jsz';
-import { jsonText } from '../schema/json-text';
-import { compareStreamConfig, type CurrentStream, type StreamEnvironment } from './compare-stream';
-import { streamConfig } from './fields';
+import { aServer } from '#testing/asset-config/cluster.ts';
+import { limitsOf } from '#testing/server-limits.ts';
+import { domainName, streamName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { compareStreamConfig, type CurrentStream, type StreamEnvironment } from './compare-stream.ts';
+import { streamConfig } from './fields.ts';
 
 const world: StreamEnvironment = {
   version: parseVersion('2.15.1'),

@@ -1,6 +1,6 @@
-import { deepEqual } from '../../base/equality';
-import type { ServerName } from '../../base/ids';
-import { versionsIn, type Version } from '../../base/version';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { versionsIn, type Version } from '#domain/base/version.ts';
 import {
   blockingProblems,
   configChanges,
@@ -10,17 +10,17 @@ import {
   misreadProblems,
   readRequestedConfig,
   type ConfigComparison,
-} from '../schema/compare-config';
-import { jsonText } from '../schema/json-text';
-import type { ParsedConfig } from '../schema/read';
-import { exceeds, serverLimits, type ExistingStream, type PlacementScope, type StreamContext } from './context';
-import { streamChanges, type StreamChange, type StreamEdit } from './diff';
-import { effectiveIn } from './effective';
-import { streamFields, type StreamConfig } from './fields';
-import { natsStreamAdd, natsStreamEdit } from './nats-command';
-import { previewPlacement } from './placement-preview';
-import { validateStream } from './validate';
-import { readStreamConfig, streamRequest } from './wire';
+} from '#domain/config/schema/compare-config.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { ParsedConfig } from '#domain/config/schema/read.ts';
+import { exceeds, serverLimits, type ExistingStream, type PlacementScope, type StreamContext } from './context.ts';
+import { streamChanges, type StreamChange, type StreamEdit } from './diff.ts';
+import { effectiveIn } from './effective.ts';
+import { streamFields, type StreamConfig } from './fields.ts';
+import { natsStreamAdd, natsStreamEdit } from './nats-command.ts';
+import { previewPlacement } from './placement-preview.ts';
+import { validateStream } from './validate.ts';
+import { readStreamConfig, streamRequest } from './wire.ts';
 
 /** An existing stream, from `STREAM.INFO`. */
 export interface CurrentStream {

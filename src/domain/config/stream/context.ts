@@ -1,11 +1,11 @@
-import { compare, type Count, type Limit } from '../../base/count';
-import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '../../base/ids';
-import type { DurationNs } from '../../base/time';
-import type { Version } from '../../base/version';
-import type { PlacementContext } from '../../cluster/placement/constraints';
-import type { ServerLimits } from '../../replies/jsz';
-import type { StreamConfig } from './fields';
-import type { StoredData } from './stored-data';
+import { compare, type Count, type Limit } from '#domain/base/count.ts';
+import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '#domain/base/ids.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { PlacementContext } from '#domain/cluster/placement/constraints.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import type { StreamConfig } from './fields.ts';
+import type { StoredData } from './stored-data.ts';
 
 /** One of the account's streams, as far as its configuration was read. */
 export interface ExistingStream {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { source } from '../../../testing/asset-config/sources';
-import { test } from '../../../testing/property';
-import { parseVersion } from '../../base/version';
-import { streamChanges } from './diff';
-import { streamConfig, streamFields, type StreamConfig } from './fields';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { test } from '#testing/property.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { streamChanges } from './diff.ts';
+import { streamConfig, streamFields, type StreamConfig } from './fields.ts';
 
 const config = anyConfig(streamFields);
 

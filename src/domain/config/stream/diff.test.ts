@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { source } from '../../../testing/asset-config/sources';
-import { parseVersion } from '../../base/version';
-import { consumerChanges } from '../consumer/diff';
-import { consumerConfig } from '../consumer/fields';
-import { hour, minute } from '../schema/duration';
-import { streamChanges } from './diff';
-import { streamConfig, type StreamConfig } from './fields';
+import { source } from '#testing/asset-config/sources.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { consumerChanges } from '#domain/config/consumer/diff.ts';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import { hour, minute } from '#domain/config/schema/duration.ts';
+import { streamChanges } from './diff.ts';
+import { streamConfig, type StreamConfig } from './fields.ts';
 
 const marks = (before: Partial<StreamConfig>, after: Partial<StreamConfig>, version = '2.15.1') =>
   streamChanges(streamConfig(before), streamConfig(after), parseVersion(version)).map(({ field, mark }) => {

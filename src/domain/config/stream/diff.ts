@@ -1,7 +1,7 @@
-import type { ServerVersions, Version } from '../../base/version';
-import { changesBetween, type ChangeMark, type FieldChange } from '../schema/diff';
-import { supportsRelease } from '../schema/release';
-import { streamFields, type StreamConfig, type StreamField } from './fields';
+import type { ServerVersions, Version } from '#domain/base/version.ts';
+import { changesBetween, type ChangeMark, type FieldChange } from '#domain/config/schema/diff.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import { streamFields, type StreamConfig, type StreamField } from './fields.ts';
 
 export type StreamChange = FieldChange<typeof streamFields, StreamField>;
 

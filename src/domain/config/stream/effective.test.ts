@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { anyConfig } from '../../../testing/asset-config/any-config';
-import { source } from '../../../testing/asset-config/sources';
-import { test } from '../../../testing/property';
-import { limitsOf } from '../../../testing/server-limits';
-import { parseVersion } from '../../base/version';
-import type { ServerLimits } from '../../replies/jsz';
-import { hour, minute, second } from '../schema/duration';
-import { effectiveStream, normalizeForTools } from './effective';
-import { streamConfig, streamFields, type StreamConfig } from './fields';
+import { anyConfig } from '#testing/asset-config/any-config.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { test } from '#testing/property.ts';
+import { limitsOf } from '#testing/server-limits.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import { hour, minute, second } from '#domain/config/schema/duration.ts';
+import { effectiveStream, normalizeForTools } from './effective.ts';
+import { streamConfig, streamFields, type StreamConfig } from './fields.ts';
 
 type Given = Partial<StreamConfig>;
 const made = (

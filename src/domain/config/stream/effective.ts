@@ -1,11 +1,11 @@
-import { compare, type Limit } from '../../base/count';
-import type { DurationNs } from '../../base/time';
-import type { Version } from '../../base/version';
-import type { ServerLimits } from '../../replies/jsz';
-import { minute } from '../schema/duration';
-import { supportsRelease } from '../schema/release';
-import { cappedBy, serverLimits, streamFinder, type StreamContext } from './context';
-import type { StreamConfig } from './fields';
+import { compare, type Limit } from '#domain/base/count.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import { minute } from '#domain/config/schema/duration.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import { cappedBy, serverLimits, streamFinder, type StreamContext } from './context.ts';
+import type { StreamConfig } from './fields.ts';
 
 /** The cluster state that affects a stream's effective configuration. */
 export interface EffectiveContext {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster, live } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { accountId, domainName, streamName } from '../../base/ids';
-import type { StreamModel } from '../../cluster/model/cluster-model';
-import { existingStreams } from './existing';
+import { aCluster, live } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { accountId, domainName, streamName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { existingStreams } from './existing.ts';
 
 const hub = domainName('');
 const cluster = aCluster()

@@ -1,8 +1,8 @@
-import type { Limit } from '../../base/count';
-import type { AccountId, DomainName } from '../../base/ids';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
-import type { ExistingStream } from './context';
-import { readStreamConfig } from './wire';
+import type { Limit } from '#domain/base/count.ts';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ExistingStream } from './context.ts';
+import { readStreamConfig } from './wire.ts';
 
 /**
  * The account's streams whose configuration is in the model. The model keeps only part of it, but enough to detect

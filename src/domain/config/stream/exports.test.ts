@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { source } from '../../../testing/asset-config/sources';
-import { consumerConfig, type ConsumerConfig } from '../consumer/fields';
-import { kubernetesConsumer } from '../consumer/kubernetes';
-import { natsConsumerAdd, natsConsumerEdit } from '../consumer/nats-command';
-import { terraformConsumer } from '../consumer/terraform';
-import { day, durationNs, hour, millisecond, minute, second } from '../schema/duration';
-import { yamlText } from '../schema/yaml';
-import { streamConfig, type StreamConfig } from './fields';
-import { kubernetesStream } from './kubernetes';
-import { natsStreamAdd, natsStreamEdit } from './nats-command';
-import { terraformStream } from './terraform';
+import { source } from '#testing/asset-config/sources.ts';
+import { consumerConfig, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { kubernetesConsumer } from '#domain/config/consumer/kubernetes.ts';
+import { natsConsumerAdd, natsConsumerEdit } from '#domain/config/consumer/nats-command.ts';
+import { terraformConsumer } from '#domain/config/consumer/terraform.ts';
+import { day, durationNs, hour, millisecond, minute, second } from '#domain/config/schema/duration.ts';
+import { yamlText } from '#domain/config/schema/yaml.ts';
+import { streamConfig, type StreamConfig } from './fields.ts';
+import { kubernetesStream } from './kubernetes.ts';
+import { natsStreamAdd, natsStreamEdit } from './nats-command.ts';
+import { terraformStream } from './terraform.ts';
 
 const rich = streamConfig({
   name: 'ORDERS',

@@ -1,11 +1,11 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { Count, Limit } from '../../base/count';
-import type { DurationNs } from '../../base/time';
-import { consumerFields, type ConsumerConfig } from '../consumer/fields';
-import { isConfig } from '../schema/config';
-import type { ConfigFields } from '../schema/field';
-import { streamConfig, streamFields, type StreamConfig, type StreamPath } from './fields';
-import type { StreamSourceConfig } from './source-fields';
+import type { Count, Limit } from '#domain/base/count.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import { consumerFields, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { isConfig } from '#domain/config/schema/config.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { streamConfig, streamFields, type StreamConfig, type StreamPath } from './fields.ts';
+import type { StreamSourceConfig } from './source-fields.ts';
 
 it('the types match the catalogue', () => {
   expectTypeOf<StreamConfig['retention']>().toEqualTypeOf<'limits' | 'interest' | 'workqueue'>();

@@ -1,6 +1,13 @@
-import { defaults } from '../schema/config';
-import { minute } from '../schema/duration';
-import type { ConfigFields, ConfigOf, EditRestriction, EditRule, PathIn, SinceRelease } from '../schema/field';
+import { defaults } from '#domain/config/schema/config.ts';
+import { minute } from '#domain/config/schema/duration.ts';
+import type {
+  ConfigFields,
+  ConfigOf,
+  EditRestriction,
+  EditRule,
+  PathIn,
+  SinceRelease,
+} from '#domain/config/schema/field.ts';
 import {
   byteLimit,
   choice,
@@ -16,8 +23,8 @@ import {
   subjects,
   text,
   texts,
-} from '../schema/shape';
-import { sourceFields, transformFields } from './source-fields';
+} from '#domain/config/schema/shape.ts';
+import { sourceFields, transformFields } from './source-fields.ts';
 
 /*
  * Every field of nats-server's `StreamConfig` up to 2.15, in form order. Defaults, releases and edit rules follow

@@ -1,10 +1,10 @@
-import type { KubernetesExport } from '../schema/export';
-import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
-import { kubernetesResource } from '../schema/resources';
-import type { Json, JsonObject } from '../schema/write';
-import { normalizeForTools } from './effective';
-import { streamFields, type StreamConfig, type StreamField } from './fields';
-import type { StreamSourceConfig } from './source-fields';
+import type { KubernetesExport } from '#domain/config/schema/export.ts';
+import { exportFields, goDurationJson, type ExportFieldNames } from '#domain/config/schema/export-values.ts';
+import { kubernetesResource } from '#domain/config/schema/resources.ts';
+import type { Json, JsonObject } from '#domain/config/schema/write.ts';
+import { normalizeForTools } from './effective.ts';
+import { streamFields, type StreamConfig, type StreamField } from './fields.ts';
+import type { StreamSourceConfig } from './source-fields.ts';
 
 /* NACK's `Stream` resource (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29). */
 

@@ -1,16 +1,16 @@
-import type { Count, Limit } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '../../base/shell';
-import { defaults } from '../schema/config';
-import { goDuration } from '../schema/duration';
-import type { NatsCommand } from '../schema/export';
-import { jsonText } from '../schema/json-text';
-import { writeConfig } from '../schema/write';
-import { bucketOf } from '../../base/bucket-names';
-import { normalizeForTools } from './effective';
-import { streamFields, type StreamConfig, type StreamField } from './fields';
-import { sourceFields, type StreamSourceConfig } from './source-fields';
-import { streamRequest } from './wire';
+import type { Count, Limit } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '#domain/base/shell.ts';
+import { defaults } from '#domain/config/schema/config.ts';
+import { goDuration } from '#domain/config/schema/duration.ts';
+import type { NatsCommand } from '#domain/config/schema/export.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { writeConfig } from '#domain/config/schema/write.ts';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { normalizeForTools } from './effective.ts';
+import { streamFields, type StreamConfig, type StreamField } from './fields.ts';
+import { sourceFields, type StreamSourceConfig } from './source-fields.ts';
+import { streamRequest } from './wire.ts';
 
 /*
  * `nats stream add` in natscli 0.4.0 (cli/stream_command.go). If options cannot express the configuration, it is passed

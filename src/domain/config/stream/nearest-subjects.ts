@@ -1,4 +1,4 @@
-import type { StreamModel } from '../../cluster/model/cluster-model';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 export interface NearSubject {
   readonly stream: StreamModel;

@@ -1,8 +1,8 @@
-import { isRecord } from '../../../lib/is-record';
-import type { ReportedStreamConfig } from '../../replies/jsz';
-import { isServerMetadata } from '../schema/server-metadata';
-import { plain, type Json } from '../schema/write';
-import { streamFields } from './fields';
+import { isRecord } from '#lib/is-record.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
+import { plain, type Json } from '#domain/config/schema/write.ts';
+import { streamFields } from './fields.ts';
 
 /** A setting that has no property of its own in a reported configuration. */
 export interface OtherSetting {

@@ -1,13 +1,13 @@
-import { clusterName, type ClusterName, type ServerName } from '../../base/ids';
-import type { ServerModel } from '../../cluster/model/cluster-model';
+import { clusterName, type ClusterName, type ServerName } from '#domain/base/ids.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   obstacles,
   tagOf,
   type PlacementConstraints,
   type PlacementObstacle,
-} from '../../cluster/placement/constraints';
-import type { PlacementScope } from './context';
-import type { StreamConfig } from './fields';
+} from '#domain/cluster/placement/constraints.ts';
+import type { PlacementScope } from './context.ts';
+import type { StreamConfig } from './fields.ts';
 
 /** One server, and what prevents it from taking a replica. */
 export interface PlacementCandidate {

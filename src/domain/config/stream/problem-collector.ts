@@ -1,6 +1,6 @@
-import { ProblemCollector } from '../schema/problem';
-import type { StreamPath } from './fields';
-import { streamRules, type StreamRule } from './rules';
+import { ProblemCollector } from '#domain/config/schema/problem.ts';
+import type { StreamPath } from './fields.ts';
+import { streamRules, type StreamRule } from './rules.ts';
 
 /** Collects the problems found by the stream rules. */
 export class StreamProblemCollector extends ProblemCollector<StreamRule, StreamPath> {

@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { startConfigTestbed, type ConfigTestbed } from '../../../testing/asset-config/cluster';
-import { moreStreamSamples, streamSamples } from '../../../testing/asset-config/stream-samples';
-import { testbedStreams } from '../../../testing/asset-config/stream-world';
-import { parseVersion } from '../../base/version';
-import { draftsOf, readDrafts } from '../form/draft';
-import type { Field } from '../schema/field';
-import { codeOfUnknownField, supportsRelease } from '../schema/release';
-import { effectiveStream } from './effective';
-import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields';
-import { streamTemplates } from './templates';
-import { readStreamConfig, streamRequest } from './wire';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { startConfigTestbed, type ConfigTestbed } from '#testing/asset-config/cluster.ts';
+import { moreStreamSamples, streamSamples } from '#testing/asset-config/stream-samples.ts';
+import { testbedStreams } from '#testing/asset-config/stream-world.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { draftsOf, readDrafts } from '#domain/config/form/draft.ts';
+import type { Field } from '#domain/config/schema/field.ts';
+import { codeOfUnknownField, supportsRelease } from '#domain/config/schema/release.ts';
+import { effectiveStream } from './effective.ts';
+import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields.ts';
+import { streamTemplates } from './templates.ts';
+import { readStreamConfig, streamRequest } from './wire.ts';
 
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: StreamConfig) => readDrafts(streamFields, draftsOf(streamFields, config)).config;

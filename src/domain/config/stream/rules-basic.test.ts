@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { source } from '../../../testing/asset-config/sources';
-import { emptyStreamContext, errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
-import { parseVersion } from '../../base/version';
-import { hour, millisecond, minute, second } from '../schema/duration';
-import { streamConfig, type StreamConfig } from './fields';
-import { validateStream } from './validate';
+import { source } from '#testing/asset-config/sources.ts';
+import { emptyStreamContext, errorsOf, withExistingStreams } from '#testing/asset-config/stream-errors.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { hour, millisecond, minute, second } from '#domain/config/schema/duration.ts';
+import { streamConfig, type StreamConfig } from './fields.ts';
+import { validateStream } from './validate.ts';
 
 type Given = Partial<StreamConfig>;
 

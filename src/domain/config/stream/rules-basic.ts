@@ -1,9 +1,9 @@
-import { compare, type Count } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import { maxStreamReplicas } from '../../cluster/raft/quorum';
-import { durationNs, goDuration, millisecond, second } from '../schema/duration';
-import { codeOfUnknownField, unsupportedFields } from '../schema/release';
-import { isServerMetadata } from '../schema/server-metadata';
+import { compare, type Count } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
+import { durationNs, goDuration, millisecond, second } from '#domain/config/schema/duration.ts';
+import { codeOfUnknownField, unsupportedFields } from '#domain/config/schema/release.ts';
+import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
 import {
   isAssetName,
   isSendable,
@@ -11,11 +11,11 @@ import {
   maxMetadataBytes,
   maxNameBytes,
   utf8Bytes,
-} from '../../base/subjects';
-import { exceeds, serverLimits, type StreamContext } from './context';
-import { effectiveIn } from './effective';
-import { streamFields, type StreamConfig, type StreamPath } from './fields';
-import type { StreamProblemCollector } from './problem-collector';
+} from '#domain/base/subjects.ts';
+import { exceeds, serverLimits, type StreamContext } from './context.ts';
+import { effectiveIn } from './effective.ts';
+import { streamFields, type StreamConfig, type StreamPath } from './fields.ts';
+import type { StreamProblemCollector } from './problem-collector.ts';
 
 /**
  * Checks the name, description, metadata, and fields newer than the servers.

@@ -1,8 +1,8 @@
-import { add, compare, subtract, type Count, type Limit } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import { maxStreamReplicas } from '../../cluster/raft/quorum';
-import { hasFix, supportsRelease } from '../schema/release';
+import { add, compare, subtract, type Count, type Limit } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
+import { hasFix, supportsRelease } from '#domain/config/schema/release.ts';
 import {
   limitsFor,
   type AccountLimits,
@@ -10,10 +10,10 @@ import {
   type Limits,
   type PlacementScope,
   type StreamContext,
-} from './context';
-import type { StreamConfig } from './fields';
-import { previewPlacement } from './placement-preview';
-import type { StreamProblemCollector } from './problem-collector';
+} from './context.ts';
+import type { StreamConfig } from './fields.ts';
+import { previewPlacement } from './placement-preview.ts';
+import type { StreamProblemCollector } from './problem-collector.ts';
 
 /**
  * Checks server capacity and account limits. `config` is the effective configuration.

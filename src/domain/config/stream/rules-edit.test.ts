@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { source } from '../../../testing/asset-config/sources';
-import { errorsOf } from '../../../testing/asset-config/stream-errors';
-import { streamSamples } from '../../../testing/asset-config/stream-samples';
-import { consumerName } from '../../base/ids';
-import { parseVersion } from '../../base/version';
-import { hour, minute, second } from '../schema/duration';
-import type { EditedStream } from './context';
-import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields';
+import { source } from '#testing/asset-config/sources.ts';
+import { errorsOf } from '#testing/asset-config/stream-errors.ts';
+import { streamSamples } from '#testing/asset-config/stream-samples.ts';
+import { consumerName } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { hour, minute, second } from '#domain/config/schema/duration.ts';
+import type { EditedStream } from './context.ts';
+import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields.ts';
 
 type Given = Partial<StreamConfig>;
 const edited = (before: Given, consumers: EditedStream['consumers'] = []): EditedStream => ({

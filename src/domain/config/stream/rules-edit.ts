@@ -1,11 +1,11 @@
-import { compare, type Limit } from '../../base/count';
-import { deepEqual } from '../../base/equality';
-import type { DurationNs } from '../../base/time';
-import { supportsRelease } from '../schema/release';
-import type { EditedStream, StreamContext } from './context';
-import type { StreamConfig, StreamField } from './fields';
-import type { StreamProblemCollector } from './problem-collector';
-import type { StreamRule } from './rules';
+import { compare, type Limit } from '#domain/base/count.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { DurationNs } from '#domain/base/time.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import type { EditedStream, StreamContext } from './context.ts';
+import type { StreamConfig, StreamField } from './fields.ts';
+import type { StreamProblemCollector } from './problem-collector.ts';
+import type { StreamRule } from './rules.ts';
 
 /**
  * Checks for changes that an update may not make (`configUpdateCheck`). `config` is the effective configuration.

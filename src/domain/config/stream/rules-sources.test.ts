@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { source } from '../../../testing/asset-config/sources';
-import { errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
-import type { StreamContext } from './context';
-import type { StreamConfig } from './fields';
-import type { StreamSourceConfig } from './source-fields';
+import { source } from '#testing/asset-config/sources.ts';
+import { errorsOf, withExistingStreams } from '#testing/asset-config/stream-errors.ts';
+import type { StreamContext } from './context.ts';
+import type { StreamConfig } from './fields.ts';
+import type { StreamSourceConfig } from './source-fields.ts';
 
 type Given = Partial<StreamConfig>;
 const asMirror = (given: Partial<StreamSourceConfig>, more: Given = {}, context: Partial<StreamContext> = {}) =>

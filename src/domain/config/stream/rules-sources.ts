@@ -1,13 +1,20 @@
-import { compare } from '../../base/count';
-import { hasFix, supportsRelease } from '../schema/release';
-import { isAssetName, isLiteral, isPublishSubject, isSubject, isSubset, subjectsOverlap } from '../../base/subjects';
-import { mappingFault } from '../schema/transform';
-import { streamFinder, type StreamContext } from './context';
-import type { StreamConfig } from './fields';
-import type { StreamProblemCollector } from './problem-collector';
-import { checkRange, uint64 } from './rules-basic';
-import { faultParameters } from './rules-subjects';
-import type { StreamSourceConfig } from './source-fields';
+import { compare } from '#domain/base/count.ts';
+import { hasFix, supportsRelease } from '#domain/config/schema/release.ts';
+import {
+  isAssetName,
+  isLiteral,
+  isPublishSubject,
+  isSubject,
+  isSubset,
+  subjectsOverlap,
+} from '#domain/base/subjects.ts';
+import { mappingFault } from '#domain/config/schema/transform.ts';
+import { streamFinder, type StreamContext } from './context.ts';
+import type { StreamConfig } from './fields.ts';
+import type { StreamProblemCollector } from './problem-collector.ts';
+import { checkRange, uint64 } from './rules-basic.ts';
+import { faultParameters } from './rules-subjects.ts';
+import type { StreamSourceConfig } from './source-fields.ts';
 
 type SourcePath = 'mirror' | `sources.${number}`;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { anyText } from '../../../testing/asset-config/any-config';
-import { errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
-import { fc, test } from '../../../testing/property';
-import { isSubject } from '../../base/subjects';
-import { streamConfig } from './fields';
+import { anyText } from '#testing/asset-config/any-config.ts';
+import { errorsOf, withExistingStreams } from '#testing/asset-config/stream-errors.ts';
+import { fc, test } from '#testing/property.ts';
+import { isSubject } from '#domain/base/subjects.ts';
+import { streamConfig } from './fields.ts';
 
 const of = (...subjects: readonly string[]) => errorsOf({ subjects });
 

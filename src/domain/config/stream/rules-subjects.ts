@@ -1,8 +1,8 @@
-import { isSubject, isSubset, overlapBetween, subjectsOverlap } from '../../base/subjects';
-import { mappingFault, transformFault, type TransformFault } from '../schema/transform';
-import type { StreamContext } from './context';
-import type { StreamConfig } from './fields';
-import type { StreamProblemCollector } from './problem-collector';
+import { isSubject, isSubset, overlapBetween, subjectsOverlap } from '#domain/base/subjects.ts';
+import { mappingFault, transformFault, type TransformFault } from '#domain/config/schema/transform.ts';
+import type { StreamContext } from './context.ts';
+import type { StreamConfig } from './fields.ts';
+import type { StreamProblemCollector } from './problem-collector.ts';
 
 /**
  * Checks a stream's subjects, transform and republish settings. `config` is the effective configuration.

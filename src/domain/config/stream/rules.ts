@@ -1,5 +1,11 @@
-import { clientError, serverError, warningOnly, type RuleTable, type ValidationProblem } from '../schema/problem';
-import type { StreamPath } from './fields';
+import {
+  clientError,
+  serverError,
+  warningOnly,
+  type RuleTable,
+  type ValidationProblem,
+} from '#domain/config/schema/problem.ts';
+import type { StreamPath } from './fields.ts';
 
 /** The validation rules for a stream configuration, with the server's error codes (2.15.1). */
 export const streamRules = {

@@ -1,5 +1,5 @@
-import type { ConfigOf } from '../schema/field';
-import { count, name, part, parts, subject, time } from '../schema/shape';
+import type { ConfigOf } from '#domain/config/schema/field.ts';
+import { count, name, part, parts, subject, time } from '#domain/config/schema/shape.ts';
 
 /*
  * Nested parts of a stream configuration, by their nats-server JSON names (`StreamSource`, `SubjectTransformConfig`,

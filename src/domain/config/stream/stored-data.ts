@@ -1,5 +1,5 @@
-import type { Count } from '../../base/count';
-import type { ServerMs } from '../../base/time';
+import type { Count } from '#domain/base/count.ts';
+import type { ServerMs } from '#domain/base/time.ts';
 
 /** The totals of a stream that tell what a change would remove. Times are by one server's clock. */
 export interface StoredData {

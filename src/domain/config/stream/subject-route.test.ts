@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { streamName } from '../../base/ids';
-import type { CopyBalance } from '../../cluster/balance/copies/copy-balance';
-import type { SubjectMapping } from '../../replies/accounts';
-import { nearestSubjects } from './nearest-subjects';
-import { copiesOf, routeOfSubject } from './subject-route';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { streamName } from '#domain/base/ids.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { SubjectMapping } from '#domain/replies/accounts.ts';
+import { nearestSubjects } from './nearest-subjects.ts';
+import { copiesOf, routeOfSubject } from './subject-route.ts';
 
 const [template] = modelOf(
   aCluster().withServers('n1').withStream('S', ['n1'], { config: true }).poll(0),

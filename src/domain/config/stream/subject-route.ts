@@ -1,13 +1,13 @@
-import { isRecord } from '../../../lib/is-record';
-import type { AccountId } from '../../base/ids';
-import type { CopyBalance } from '../../cluster/balance/copies/copy-balance';
-import type { StreamModel } from '../../cluster/model/cluster-model';
-import { compareStreams } from '../../cluster/model/stream-order';
-import { entriesOf } from '../../cluster/model/upstreams';
-import type { AccountMappings, SubjectMapping } from '../../replies/accounts';
-import type { ReportedConsumerConfig } from '../../replies/jsz';
-import { applyTransform } from '../schema/apply-transform';
-import { intersectionOf, isLiteral, isSubject } from '../../base/subjects';
+import { isRecord } from '#lib/is-record.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { compareStreams } from '#domain/cluster/model/stream-order.ts';
+import { entriesOf } from '#domain/cluster/model/upstreams.ts';
+import type { AccountMappings, SubjectMapping } from '#domain/replies/accounts.ts';
+import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import { applyTransform } from '#domain/config/schema/apply-transform.ts';
+import { intersectionOf, isLiteral, isSubject } from '#domain/base/subjects.ts';
 
 /** Where a message goes that a client publishes to a subject, for each account in which it might do so. */
 export interface SubjectRoute {

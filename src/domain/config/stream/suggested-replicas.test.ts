@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { aServer } from '../../../testing/asset-config/cluster';
-import { clusterName, domainName, streamName } from '../../base/ids';
-import { placementContext } from '../../cluster/placement/constraints';
-import type { AccountLimits, Limits, StreamContext } from './context';
-import { streamConfig } from './fields';
-import { suggestedReplicas } from './suggested-replicas';
+import { aServer } from '#testing/asset-config/cluster.ts';
+import { clusterName, domainName, streamName } from '#domain/base/ids.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import type { AccountLimits, Limits, StreamContext } from './context.ts';
+import { streamConfig } from './fields.ts';
+import { suggestedReplicas } from './suggested-replicas.ts';
 
 const unknown: StreamContext = { version: null, streams: [], limits: null, room: null, edited: null };
 

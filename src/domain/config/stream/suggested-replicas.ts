@@ -1,7 +1,7 @@
-import type { StreamContext } from './context';
-import { streamConfig } from './fields';
-import { StreamProblemCollector } from './problem-collector';
-import { checkCapacity } from './rules-capacity';
+import type { StreamContext } from './context.ts';
+import { streamConfig } from './fields.ts';
+import { StreamProblemCollector } from './problem-collector.ts';
+import { checkCapacity } from './rules-capacity.ts';
 
 /**
  * The replicas that a new stream starts with: three if the servers and the account have room for them, else the first

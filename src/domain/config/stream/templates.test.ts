@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { parseVersion } from '../../base/version';
-import { consumerTemplates } from '../consumer/templates';
-import { validateConsumer } from '../consumer/validate';
-import type { StreamContext } from './context';
-import { effectiveStream } from './effective';
-import { streamConfig } from './fields';
-import { natsStreamAdd } from './nats-command';
-import { streamTemplates } from './templates';
-import { isRefused, validateStream } from './validate';
+import { parseVersion } from '#domain/base/version.ts';
+import { consumerTemplates } from '#domain/config/consumer/templates.ts';
+import { validateConsumer } from '#domain/config/consumer/validate.ts';
+import type { StreamContext } from './context.ts';
+import { effectiveStream } from './effective.ts';
+import { streamConfig } from './fields.ts';
+import { natsStreamAdd } from './nats-command.ts';
+import { streamTemplates } from './templates.ts';
+import { isRefused, validateStream } from './validate.ts';
 
 const context = (since: string): StreamContext => ({
   version: parseVersion(`${since}.0`),

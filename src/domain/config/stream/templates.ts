@@ -1,8 +1,8 @@
-import { defaults } from '../schema/config';
-import { day, durationNs } from '../schema/duration';
-import type { SinceRelease } from '../schema/field';
-import { streamConfig, type StreamConfig } from './fields';
-import { sourceFields } from './source-fields';
+import { defaults } from '#domain/config/schema/config.ts';
+import { day, durationNs } from '#domain/config/schema/duration.ts';
+import type { SinceRelease } from '#domain/config/schema/field.ts';
+import { streamConfig, type StreamConfig } from './fields.ts';
+import { sourceFields } from './source-fields.ts';
 
 /** The inputs of a template. */
 interface TemplateInput {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { realSettingsKey } from '../../base/temporary-settings';
-import { withLimitsRetention, withRealSettings } from './temporary';
-import { readStreamConfig } from './wire';
+import { realSettingsKey } from '#domain/base/temporary-settings.ts';
+import { withLimitsRetention, withRealSettings } from './temporary.ts';
+import { readStreamConfig } from './wire.ts';
 
 const { config } = readStreamConfig({ name: 'S', retention: 'interest', num_replicas: 1, metadata: { team: 'a' } });
 

@@ -1,5 +1,5 @@
-import { readRealSettings, realSettingsKey, type RealSettings } from '../../base/temporary-settings';
-import type { StreamConfig } from './fields';
+import { readRealSettings, realSettingsKey, type RealSettings } from '#domain/base/temporary-settings.ts';
+import type { StreamConfig } from './fields.ts';
 
 /** With Limits retention a full stream would discard messages that consumers still need, so it refuses new ones. */
 export function withLimitsRetention(config: StreamConfig): StreamConfig {

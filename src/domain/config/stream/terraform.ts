@@ -1,12 +1,12 @@
-import { wholeSeconds } from '../schema/duration';
-import type { ExportedConfig } from '../schema/export';
-import { exportFields, type ExportFieldNames } from '../schema/export-values';
-import type { HclBlock } from '../schema/hcl';
-import { terraformResource } from '../schema/resources';
-import type { Json } from '../schema/write';
-import { normalizeForTools } from './effective';
-import { streamFields, type StreamConfig, type StreamField } from './fields';
-import type { StreamSourceConfig, Transform } from './source-fields';
+import { wholeSeconds } from '#domain/config/schema/duration.ts';
+import type { ExportedConfig } from '#domain/config/schema/export.ts';
+import { exportFields, type ExportFieldNames } from '#domain/config/schema/export-values.ts';
+import type { HclBlock } from '#domain/config/schema/hcl.ts';
+import { terraformResource } from '#domain/config/schema/resources.ts';
+import type { Json } from '#domain/config/schema/write.ts';
+import { normalizeForTools } from './effective.ts';
+import { streamFields, type StreamConfig, type StreamField } from './fields.ts';
+import type { StreamSourceConfig, Transform } from './source-fields.ts';
 
 /*
  * The `jetstream_stream` resource of the Terraform provider `nats-io/jetstream` (main of 2026-07-03). Its durations are

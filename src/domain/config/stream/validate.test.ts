@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { aServer } from '../../../testing/asset-config/cluster';
-import { Random } from '../../../testing/asset-config/random';
-import { brokenStream } from '../../../testing/asset-config/random-stream';
-import { source } from '../../../testing/asset-config/sources';
-import { streamBreakages } from '../../../testing/asset-config/stream-breakages';
-import { contextOf, testbedLimits, type StreamCase } from '../../../testing/asset-config/stream-world';
-import { fc, test } from '../../../testing/property';
-import { limitsOf } from '../../../testing/server-limits';
-import { isToken } from '../../../transport/subject';
-import { clusterName, domainName } from '../../base/ids';
-import { placementContext } from '../../cluster/placement/constraints';
-import type { JszTotals } from '../../replies/jsz';
-import { minute } from '../schema/duration';
-import type { PlacementScope, StreamContext } from './context';
-import { streamConfig, type StreamConfig } from './fields';
-import { streamRules, type StreamRule } from './rules';
-import { isRefused, validateStream } from './validate';
+import { aServer } from '#testing/asset-config/cluster.ts';
+import { Random } from '#testing/asset-config/random.ts';
+import { brokenStream } from '#testing/asset-config/random-stream.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { streamBreakages } from '#testing/asset-config/stream-breakages.ts';
+import { contextOf, testbedLimits, type StreamCase } from '#testing/asset-config/stream-world.ts';
+import { fc, test } from '#testing/property.ts';
+import { limitsOf } from '#testing/server-limits.ts';
+import { isToken } from '#transport/subject.ts';
+import { clusterName, domainName } from '#domain/base/ids.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
+import { minute } from '#domain/config/schema/duration.ts';
+import type { PlacementScope, StreamContext } from './context.ts';
+import { streamConfig, type StreamConfig } from './fields.ts';
+import { streamRules, type StreamRule } from './rules.ts';
+import { isRefused, validateStream } from './validate.ts';
 
 /** Three servers in three zones, as in the tests against real servers. */
 function room(totals: Partial<JszTotals> = {}, names = ['n1', 'n2', 'n3']): PlacementScope {

@@ -1,13 +1,13 @@
-import type { StreamContext } from './context';
-import { effectiveIn } from './effective';
-import type { StreamConfig } from './fields';
-import { StreamProblemCollector } from './problem-collector';
-import type { StreamProblem } from './rules';
-import { checkFeatures, checkIdentity, checkLimits } from './rules-basic';
-import { checkCapacity } from './rules-capacity';
-import { checkEdit } from './rules-edit';
-import { checkSources } from './rules-sources';
-import { checkSubjects } from './rules-subjects';
+import type { StreamContext } from './context.ts';
+import { effectiveIn } from './effective.ts';
+import type { StreamConfig } from './fields.ts';
+import { StreamProblemCollector } from './problem-collector.ts';
+import type { StreamProblem } from './rules.ts';
+import { checkFeatures, checkIdentity, checkLimits } from './rules-basic.ts';
+import { checkCapacity } from './rules-capacity.ts';
+import { checkEdit } from './rules-edit.ts';
+import { checkSources } from './rules-sources.ts';
+import { checkSubjects } from './rules-subjects.ts';
 
 /**
  * Finds what a server would reject, plus warnings, before a configuration is sent. Follows nats-server 2.15.1

@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import { readConfig, type ParsedConfig, type UnknownField } from '../schema/read';
-import { writeConfig, type JsonObject } from '../schema/write';
-import { streamFields, type StreamConfig } from './fields';
+import { isRecord } from '#lib/is-record.ts';
+import { readConfig, type ParsedConfig, type UnknownField } from '#domain/config/schema/read.ts';
+import { writeConfig, type JsonObject } from '#domain/config/schema/write.ts';
+import { streamFields, type StreamConfig } from './fields.ts';
 
 /**
  * Parses a stream configuration from a server, or as `nats stream add --config` accepts it: bare, or within the output

@@ -1,4 +1,4 @@
-import { isReadable, textOf } from './utf8';
+import { isReadable, textOf } from './utf8.ts';
 
 /** A way to display a message body. */
 export type BodyFormat = 'text' | 'json' | 'msgpack' | 'cbor' | 'protobuf' | 'hex';

@@ -1,4 +1,4 @@
-import { isPlainText, textStart } from './utf8';
+import { isPlainText, textStart } from './utf8.ts';
 
 export type HeaderFields = readonly (readonly [name: string, value: string])[];
 

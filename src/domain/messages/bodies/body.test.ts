@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { likelyFormats } from './body-format';
-import { detectCompression } from './compression';
-import { hexRow, hexRows } from './hex';
-import { jsonLines } from './json-lines';
-import { initialFolds, visibleLines, type BodyLine } from './lines';
-import { previewOf } from './preview';
-import { wrapText } from './text-lines';
-import { isReadable, textOf, textStart } from './utf8';
-import { valueLines } from './value-lines';
-import { zstdFrame, zstdParts } from './zstd';
+import { fc } from '#testing/property.ts';
+import { likelyFormats } from './body-format.ts';
+import { detectCompression } from './compression.ts';
+import { hexRow, hexRows } from './hex.ts';
+import { jsonLines } from './json-lines.ts';
+import { initialFolds, visibleLines, type BodyLine } from './lines.ts';
+import { previewOf } from './preview.ts';
+import { wrapText } from './text-lines.ts';
+import { isReadable, textOf, textStart } from './utf8.ts';
+import { valueLines } from './value-lines.ts';
+import { zstdFrame, zstdParts } from './zstd.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const of = (...values: number[]) => new Uint8Array(values);

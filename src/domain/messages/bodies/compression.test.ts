@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { detectCompression } from './compression';
+import { fc } from '#testing/property.ts';
+import { detectCompression } from './compression.ts';
 
 const of = (...values: number[]) => new Uint8Array(values);
 const bytes = (text: string) => new TextEncoder().encode(text);

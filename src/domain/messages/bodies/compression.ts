@@ -1,4 +1,4 @@
-import { isReadable, textStart } from './utf8';
+import { isReadable, textStart } from './utf8.ts';
 
 export type BodyCompression = 'gzip' | 'zlib' | 'zstd' | 'snappy' | 's2' | 'lz4';
 

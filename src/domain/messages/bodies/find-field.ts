@@ -1,5 +1,5 @@
-import { jsonFieldFinder, type SoughtJsonField } from './find-json-field';
-import { protobufFieldFinder, type SoughtProtobufField } from './find-protobuf-field';
+import { jsonFieldFinder, type SoughtJsonField } from './find-json-field.ts';
+import { protobufFieldFinder, type SoughtProtobufField } from './find-protobuf-field.ts';
 
 export type SoughtField = SoughtJsonField | SoughtProtobufField;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { jsonFieldFinder } from './find-json-field';
+import { jsonFieldFinder } from './find-json-field.ts';
 
 const has = (path: string, value: string, body: string) =>
   jsonFieldFinder({ kind: 'json', path, value })(new TextEncoder().encode(body));

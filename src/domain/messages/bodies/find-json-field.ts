@@ -1,4 +1,4 @@
-import { lenientText } from './utf8';
+import { lenientText } from './utf8.ts';
 
 export interface SoughtJsonField {
   readonly kind: 'json';

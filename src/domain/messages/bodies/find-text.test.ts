@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { textFinder } from './find-text';
+import { textFinder } from './find-text.ts';
 
 const found = (text: string, within: string, matchCase = false) => textFinder({ text, matchCase })(within)?.found;
 

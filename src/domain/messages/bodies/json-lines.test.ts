@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, tries } from '../../../testing/property';
-import { jsonLines } from './json-lines';
+import { fc, tries } from '#testing/property.ts';
+import { jsonLines } from './json-lines.ts';
 
 /** Keys and values in display order. */
 const drawn = (text: string) =>

@@ -1,4 +1,4 @@
-import { LineWriter, TooLarge, type BodyLine } from './lines';
+import { LineWriter, TooLarge, type BodyLine } from './lines.ts';
 
 /** In characters. Longer JSON is shown as plain text. */
 const maxJsonLength = 4_000_000;

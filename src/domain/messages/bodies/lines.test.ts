@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { jsonLines } from './json-lines';
-import { initialFolds, LineWriter, TooLarge, visibleLines, type BodyLine } from './lines';
-import { valueLines } from './value-lines';
+import { fc } from '#testing/property.ts';
+import { jsonLines } from './json-lines.ts';
+import { initialFolds, LineWriter, TooLarge, visibleLines, type BodyLine } from './lines.ts';
+import { valueLines } from './value-lines.ts';
 
 const openings = (lines: readonly BodyLine[]) =>
   lines.flatMap(({ content }, index) => (content.kind === 'open' ? [{ index, ...content }] : []));

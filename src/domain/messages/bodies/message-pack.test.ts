@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, tries } from '../../../testing/property';
-import { isCompleteMessagePack } from './message-pack';
+import { fc, tries } from '#testing/property.ts';
+import { isCompleteMessagePack } from './message-pack.ts';
 
 const of = (...values: number[]) => new Uint8Array(values);
 const zeros = (count: number) => Array<number>(count).fill(0);

@@ -1,4 +1,4 @@
-import { isReadable, textStart } from './utf8';
+import { isReadable, textStart } from './utf8.ts';
 
 /** The start of a body. */
 export type Preview =

@@ -1,9 +1,9 @@
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { expect, it } from 'vitest';
-import { fc, test, tries } from '../../../testing/property';
-import { sampleMessages } from '../../../testing/protobuf/samples';
-import { maxBinaryDecodeBytes } from './body-format';
-import { maxProtobufDepth, numberedFields, wholeFieldsOf, wireFields } from './protobuf-fields';
+import { fc, test, tries } from '#testing/property.ts';
+import { sampleMessages } from '#testing/protobuf/samples.ts';
+import { maxBinaryDecodeBytes } from './body-format.ts';
+import { maxProtobufDepth, numberedFields, wholeFieldsOf, wireFields } from './protobuf-fields.ts';
 
 const wrapped = (inner: Uint8Array) => new BinaryWriter().tag(1, WireType.LengthDelimited).bytes(inner).finish();
 

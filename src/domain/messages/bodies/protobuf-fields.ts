@@ -1,5 +1,5 @@
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
-import { isPlainText, isReadable, textOf } from './utf8';
+import { isPlainText, isReadable, textOf } from './utf8.ts';
 
 /** One field of a Protobuf message as it is encoded, which takes no schema to read. */
 export interface WireField {

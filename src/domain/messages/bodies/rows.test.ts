@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { likelyFormats } from './body-format';
-import { hexRow, hexRows } from './hex';
-import { previewOf } from './preview';
-import { wrapText } from './text-lines';
+import { fc } from '#testing/property.ts';
+import { likelyFormats } from './body-format.ts';
+import { hexRow, hexRows } from './hex.ts';
+import { previewOf } from './preview.ts';
+import { wrapText } from './text-lines.ts';
 
 const anyBytes = fc.uint8Array({ maxLength: 100 });
 

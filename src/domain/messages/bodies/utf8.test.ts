@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { isReadable, textOf, textStart } from './utf8';
+import { fc } from '#testing/property.ts';
+import { isReadable, textOf, textStart } from './utf8.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const of = (...values: number[]) => new Uint8Array(values);

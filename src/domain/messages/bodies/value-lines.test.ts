@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { valueLines } from './value-lines';
+import { fc } from '#testing/property.ts';
+import { valueLines } from './value-lines.ts';
 
 /** The single line of a scalar value. */
 const line = (value: unknown) => valueLines(value)?.map(({ content }) => content)[0];

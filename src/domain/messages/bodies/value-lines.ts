@@ -1,4 +1,4 @@
-import { LineWriter, TooLarge, type BodyLine } from './lines';
+import { LineWriter, TooLarge, type BodyLine } from './lines.ts';
 
 const bytesShown = 64;
 

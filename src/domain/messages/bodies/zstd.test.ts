@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '../../../testing/property';
-import { zstdFrame, zstdParts } from './zstd';
+import { fc } from '#testing/property.ts';
+import { zstdFrame, zstdParts } from './zstd.ts';
 
 const magic = [0x28, 0xb5, 0x2f, 0xfd];
 const of = (...values: number[]) => new Uint8Array(values);

@@ -1,12 +1,12 @@
 import { create, equals } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema, type FileDescriptorProto } from '@bufbuild/protobuf/wkt';
-import { type Result, err, ok } from '../../../lib/result';
-import { decodeText } from '../../../lib/unicode-text';
-import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set';
-import { messagesOf, baseName, linkFiles } from './link-files';
-import { lineNaming, parseProto } from './parse-proto';
-import type { SchemaFault } from './schema-fault';
-import { maxDescriptorsLength, maxSchemaBytes } from './schemas';
+import { type Result, err, ok } from '#lib/result.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set.ts';
+import { messagesOf, baseName, linkFiles } from './link-files.ts';
+import { lineNaming, parseProto } from './parse-proto.ts';
+import type { SchemaFault } from './schema-fault.ts';
+import { maxDescriptorsLength, maxSchemaBytes } from './schemas.ts';
 
 /** A `.proto` file or a descriptor set, as a person has chosen it. */
 export type SchemaFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;

@@ -1,6 +1,6 @@
 import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
 import { isReflectMessage, type ReflectMessage } from '@bufbuild/protobuf/reflect';
-import { isRecord } from '../../../lib/is-record';
+import { isRecord } from '#lib/is-record.ts';
 
 export const isObject = (json: JsonValue | undefined): json is JsonObject => isRecord(json);
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Result } from '../../../lib/result';
-import { protobufFieldFinder } from '../bodies/find-protobuf-field';
-import { addSchemaFiles } from './change-files';
-import { soughtByNumbers } from './numbered-search';
-import { ProtobufTypes } from './protobuf-types';
+import type { Result } from '#lib/result.ts';
+import { protobufFieldFinder } from '#domain/messages/bodies/find-protobuf-field.ts';
+import { addSchemaFiles } from './change-files.ts';
+import { soughtByNumbers } from './numbered-search.ts';
+import { ProtobufTypes } from './protobuf-types.ts';
 
 function valueOf<Value>(result: Result<Value, unknown>): Value {
   if (!result.ok) throw new Error(JSON.stringify(result.error));

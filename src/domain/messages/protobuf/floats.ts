@@ -1,7 +1,7 @@
 import { ScalarType, type DescField, type JsonValue } from '@bufbuild/protobuf';
 import type { ReflectMessage } from '@bufbuild/protobuf/reflect';
-import { shortestFloat } from '../bodies/protobuf-fields';
-import { eachMessage, isObject } from './each-message';
+import { shortestFloat } from '#domain/messages/bodies/protobuf-fields.ts';
+import { eachMessage, isObject } from './each-message.ts';
 
 const holdsFloats = ({ scalar, message }: DescField) =>
   scalar === ScalarType.FLOAT || message?.typeName === 'google.protobuf.FloatValue';

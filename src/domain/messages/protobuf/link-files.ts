@@ -4,9 +4,9 @@ import {
   type DescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import { type Result, err, ok } from '../../../lib/result';
-import { wellKnownFiles } from './descriptor-set';
-import type { SchemaFault } from './schema-fault';
+import { type Result, err, ok } from '#lib/result.ts';
+import { wellKnownFiles } from './descriptor-set.ts';
+import type { SchemaFault } from './schema-fault.ts';
 
 /*
  * A browser tells the name of a chosen file, but not its place among the others, so import paths cannot be followed.

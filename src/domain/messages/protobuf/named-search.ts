@@ -1,11 +1,11 @@
 import { fromJson, ScalarType, toBinary, type DescField, type DescMessage, type JsonValue } from '@bufbuild/protobuf';
 import { WireType } from '@bufbuild/protobuf/wire';
 import { hasCustomJsonRepresentation } from '@bufbuild/protobuf/wkt';
-import { err, ok, type Result } from '../../../lib/result';
-import type { SoughtProtobufField, WireParent, WireValue } from '../bodies/find-protobuf-field';
-import { maxProtobufDepth, wireFields, type WireField } from '../bodies/protobuf-fields';
-import type { FieldFault } from './numbered-search';
-import { wireTypeOf } from './type-fit';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { SoughtProtobufField, WireParent, WireValue } from '#domain/messages/bodies/find-protobuf-field.ts';
+import { maxProtobufDepth, wireFields, type WireField } from '#domain/messages/bodies/protobuf-fields.ts';
+import type { FieldFault } from './numbered-search.ts';
+import { wireTypeOf } from './type-fit.ts';
 
 type Resolved = Result<SoughtProtobufField, FieldFault>;
 

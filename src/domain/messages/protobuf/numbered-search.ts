@@ -1,7 +1,7 @@
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { err, ok, type Result } from '../../../lib/result';
-import type { SoughtProtobufField } from '../bodies/find-protobuf-field';
-import { maxProtobufDepth, wireFields } from '../bodies/protobuf-fields';
+import { err, ok, type Result } from '#lib/result.ts';
+import type { SoughtProtobufField } from '#domain/messages/bodies/find-protobuf-field.ts';
+import { maxProtobufDepth, wireFields } from '#domain/messages/bodies/protobuf-fields.ts';
 
 /** Why a field and a value cannot be searched for. */
 export interface FieldFault {

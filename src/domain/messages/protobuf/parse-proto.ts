@@ -14,9 +14,9 @@ import {
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
 import protobuf, { type Enum, type FieldBase, type Namespace, type ReflectionObject, type Type } from 'protobufjs';
-import { isRecord } from '../../../lib/is-record';
-import { type Result, ok, err } from '../../../lib/result';
-import type { SchemaFault } from './schema-fault';
+import { isRecord } from '#lib/is-record.ts';
+import { type Result, ok, err } from '#lib/result.ts';
+import type { SchemaFault } from './schema-fault.ts';
 
 /*
  * protobufjs only parses here. Whatever else it does, even resolving a name, generates code, which the security policy

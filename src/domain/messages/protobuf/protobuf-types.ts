@@ -10,15 +10,15 @@ import {
 } from '@bufbuild/protobuf';
 import { nestedTypes, reflect } from '@bufbuild/protobuf/reflect';
 import { base64Encode } from '@bufbuild/protobuf/wire';
-import { type Result, err, ok } from '../../../lib/result';
-import type { SoughtProtobufField } from '../bodies/find-protobuf-field';
-import { wireFields } from '../bodies/protobuf-fields';
-import { storedFiles, registryOf } from './descriptor-set';
-import { shortenFloats } from './floats';
-import { soughtByNames } from './named-search';
-import type { FieldFault } from './numbered-search';
-import { fitOf } from './type-fit';
-import { showUnknownFields, parseApartFromUnknown } from './unknown-fields';
+import { type Result, err, ok } from '#lib/result.ts';
+import type { SoughtProtobufField } from '#domain/messages/bodies/find-protobuf-field.ts';
+import { wireFields } from '#domain/messages/bodies/protobuf-fields.ts';
+import { storedFiles, registryOf } from './descriptor-set.ts';
+import { shortenFloats } from './floats.ts';
+import { soughtByNames } from './named-search.ts';
+import type { FieldFault } from './numbered-search.ts';
+import { fitOf } from './type-fit.ts';
+import { showUnknownFields, parseApartFromUnknown } from './unknown-fields.ts';
 
 /** `detail`: the library's own words. */
 export type DecodeFault =

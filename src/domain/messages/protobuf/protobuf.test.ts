@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test, tries } from '../../../testing/property';
-import { protoNames, sampleFile, sampleMessages } from '../../../testing/protobuf/samples';
-import { addSchemaFiles, removeSchemaFile } from './change-files';
-import { ProtobufTypes } from './protobuf-types';
-import { isLikelyProtobuf, readAsProtobuf } from './read-protobuf';
-import { typeByRules } from './type-rules';
+import { fc, test, tries } from '#testing/property.ts';
+import { protoNames, sampleFile, sampleMessages } from '#testing/protobuf/samples.ts';
+import { addSchemaFiles, removeSchemaFile } from './change-files.ts';
+import { ProtobufTypes } from './protobuf-types.ts';
+import { isLikelyProtobuf, readAsProtobuf } from './read-protobuf.ts';
+import { typeByRules } from './type-rules.ts';
 
 const proto = (name: string, ...lines: string[]) => new File([['syntax = "proto3";', ...lines].join('\n')], name);
 const bytesOf = (text: string) => new TextEncoder().encode(text);

@@ -1,11 +1,11 @@
 import type { JsonValue } from '@bufbuild/protobuf';
-import { err } from '../../../lib/result';
-import { maxBinaryDecodeBytes } from '../bodies/body-format';
-import { numberedFields } from '../bodies/protobuf-fields';
-import { textStart, isPlainText } from '../bodies/utf8';
-import type { DecodeFault, ProtobufTypes } from './protobuf-types';
-import type { TypeRule } from './schemas';
-import { type BodyOrigin, typeByRules } from './type-rules';
+import { err } from '#lib/result.ts';
+import { maxBinaryDecodeBytes } from '#domain/messages/bodies/body-format.ts';
+import { numberedFields } from '#domain/messages/bodies/protobuf-fields.ts';
+import { textStart, isPlainText } from '#domain/messages/bodies/utf8.ts';
+import type { DecodeFault, ProtobufTypes } from './protobuf-types.ts';
+import type { TypeRule } from './schemas.ts';
+import { type BodyOrigin, typeByRules } from './type-rules.ts';
 
 /** What an account has to read bodies with. */
 export interface AccountTypes {

@@ -1,8 +1,8 @@
 import { ScalarType, type DescField, type DescMessage } from '@bufbuild/protobuf';
 import { WireType } from '@bufbuild/protobuf/wire';
-import { oncePer } from '../../../lib/once-per';
-import { type WireField, maxProtobufDepth, wireFields } from '../bodies/protobuf-fields';
-import { textOf } from '../bodies/utf8';
+import { oncePer } from '#lib/once-per.ts';
+import { type WireField, maxProtobufDepth, wireFields } from '#domain/messages/bodies/protobuf-fields.ts';
+import { textOf } from '#domain/messages/bodies/utf8.ts';
 
 /** How well a type explains a message, at all its levels. */
 export interface TypeFit {

@@ -1,6 +1,6 @@
-import { isSubset, isSubject } from '../../base/subjects';
-import type { HeaderFields } from '../bodies/body-start';
-import { type TypeRule, maxRuleLength } from './schemas';
+import { isSubset, isSubject } from '#domain/base/subjects.ts';
+import type { HeaderFields } from '#domain/messages/bodies/body-start.ts';
+import { type TypeRule, maxRuleLength } from './schemas.ts';
 /** What rules are matched against. */
 export interface BodyOrigin {
   readonly subject: string;

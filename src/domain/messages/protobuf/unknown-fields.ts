@@ -1,8 +1,8 @@
 import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
 import type { ReflectMessage } from '@bufbuild/protobuf/reflect';
 import { BinaryReader, BinaryWriter, base64Decode, base64Encode } from '@bufbuild/protobuf/wire';
-import { numberedFields } from '../bodies/protobuf-fields';
-import { eachMessage } from './each-message';
+import { numberedFields } from '#domain/messages/bodies/protobuf-fields.ts';
+import { eachMessage } from './each-message.ts';
 
 /**
  * JSON has no place for the fields that a schema lacks. Each object therefore carries them under this name, which no

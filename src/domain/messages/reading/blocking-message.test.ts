@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { position, worker } from '../../../testing/work-states';
-import { blockedRange, blockingMessage } from './blocking-message';
+import { position, worker } from '#testing/work-states.ts';
+import { blockedRange, blockingMessage } from './blocking-message.ts';
 
 const rangeOf = (floor: number, config: Parameters<typeof worker>[1] = {}) =>
   blockedRange(worker({ ackFloor: position(floor), delivered: position(20), ackPending: 1 }, config))!;

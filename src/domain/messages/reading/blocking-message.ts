@@ -1,5 +1,5 @@
-import { add, compare, type Count } from '../../base/count';
-import type { ConsumerModel } from '../../cluster/model/cluster-model';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** Where the oldest message that awaits its ack is. Servers do not name it. */
 export interface BlockedRange {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { add, count } from '../../base/count';
-import { binCount, binsOf, lengthOf, longestRanges, rangesOf } from './deleted';
+import { fc, test } from '#testing/property.ts';
+import { add, count } from '#domain/base/count.ts';
+import { binCount, binsOf, lengthOf, longestRanges, rangesOf } from './deleted.ts';
 
 describe('deleted sequences', () => {
   it('are grouped into ranges', () => {

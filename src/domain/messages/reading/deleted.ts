@@ -1,5 +1,5 @@
-import { add, approximate, compare, subtract, type Count } from '../../base/count';
-import type { SequenceRange } from './messages';
+import { add, approximate, compare, subtract, type Count } from '#domain/base/count.ts';
+import type { SequenceRange } from './messages.ts';
 
 /** The number of ranges listed individually. */
 export const rangesShown = 100;

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { JsonWriter, oneLineJson } from './json-writer';
+import { fc, test } from '#testing/property.ts';
+import { JsonWriter, oneLineJson } from './json-writer.ts';
 
 const start = fc.oneof(fc.string({ unit: 'binary-ascii' }), fc.string({ unit: 'binary' }), fc.constant('"\\\u2028'));
 /** Up to several pieces long. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readHeaderBlock } from '../../../wire/ops/stored-message';
-import { serverMs } from '../../base/time';
-import { JsonWriter } from './json-writer';
-import { summaryLine, writeMessageLine, type SavedSearch } from './message-lines';
+import { readHeaderBlock } from '#wire/ops/stored-message.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { JsonWriter } from './json-writer.ts';
+import { summaryLine, writeMessageLine, type SavedSearch } from './message-lines.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const timeText = '2026-11-21T01:03:04.123456789Z';

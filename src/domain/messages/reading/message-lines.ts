@@ -1,8 +1,8 @@
-import { compare, subtract, type Count } from '../../base/count';
-import { isReadable, textOf } from '../bodies/utf8';
-import { oneLineJson, type JsonWriter } from './json-writer';
-import type { RangeProgress } from './message-search';
-import type { MessageHeaders, SequenceRange, StreamMessage } from './messages';
+import { compare, subtract, type Count } from '#domain/base/count.ts';
+import { isReadable, textOf } from '#domain/messages/bodies/utf8.ts';
+import { oneLineJson, type JsonWriter } from './json-writer.ts';
+import type { RangeProgress } from './message-search.ts';
+import type { MessageHeaders, SequenceRange, StreamMessage } from './messages.ts';
 
 export const maxSavedBytes = 1024 * 1024 * 1024;
 

@@ -1,9 +1,9 @@
-import { add, approximate, compare, max, subtract, type Count } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import type { SoughtField } from '../bodies/find-field';
-import type { SearchText } from '../bodies/find-text';
-import type { MessageListItem, SequenceRange, StreamFacts } from './messages';
+import { add, approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { SoughtField } from '#domain/messages/bodies/find-field.ts';
+import type { SearchText } from '#domain/messages/bodies/find-text.ts';
+import type { MessageListItem, SequenceRange, StreamFacts } from './messages.ts';
 
 /**
  * Queries that read through many messages. Each is one short step, and the page asks for the next, so the engine keeps

@@ -1,11 +1,11 @@
-import type { BodyStart } from '../bodies/body-start';
-import type { Count } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
-import type { BodyCompression } from '../bodies/compression';
-import type { Excerpt } from '../bodies/find-text';
-import type { Preview } from '../bodies/preview';
+import type { BodyStart } from '#domain/messages/bodies/body-start.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { BodyCompression } from '#domain/messages/bodies/compression.ts';
+import type { Excerpt } from '#domain/messages/bodies/find-text.ts';
+import type { Preview } from '#domain/messages/bodies/preview.ts';
 
 /** Selects a message. */
 export type MessageAt =

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { firstPace, paceAfter } from './read-pace';
+import { firstPace, paceAfter } from './read-pace.ts';
 
 const healthy = { messagesPerMs: 200, networkMs: 1, busyMs: 0, isWritten: false };
 

@@ -1,6 +1,6 @@
-import type { Count } from '../../base/count';
-import type { DurationMs } from '../../base/time';
-import { maxStepMessages, type RangeStep } from './message-search';
+import type { Count } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { maxStepMessages, type RangeStep } from './message-search.ts';
 
 /*
  * The default pace of a search or a save. It keeps the servers busy for a share of the time, so it is as fast as they

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
-import { add, type Count } from '../../base/count';
-import { branchOf, searchSubjects, sortBranch, subjectList, type Branch } from './subject-list';
+import { fc, test } from '#testing/property.ts';
+import { add, type Count } from '#domain/base/count.ts';
+import { branchOf, searchSubjects, sortBranch, subjectList, type Branch } from './subject-list.ts';
 
 const list = subjectList([
   ['orders.eu.1', 2],

@@ -1,6 +1,6 @@
-import { matcherOf } from '../../../lib/typed-text';
-import { add, compare, type Count } from '../../base/count';
-import type { SubjectRow } from './subjects';
+import { matcherOf } from '#lib/typed-text.ts';
+import { add, compare, type Count } from '#domain/base/count.ts';
+import type { SubjectRow } from './subjects.ts';
 
 /** Subjects with their message counts, sorted by character so that those under one token are adjacent. */
 export interface SubjectList {

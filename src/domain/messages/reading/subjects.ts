@@ -1,6 +1,6 @@
-import type { Count } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
 
 export interface SubjectsRequest {
   readonly stream: StreamKey;

@@ -1,5 +1,5 @@
-import type { AccountId } from '../../base/ids';
-import { isPublicKey } from './account-route';
+import type { AccountId } from '#domain/base/ids.ts';
+import { isPublicKey } from './account-route.ts';
 
 /** In operator mode, `id` is a public key and `name` is the friendly name. */
 export interface NamedAccount {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName } from '../../base/ids';
+import { accountId, domainName } from '#domain/base/ids.ts';
 import {
   accountConnectionPrefix,
   isAccountApi,
@@ -7,7 +7,7 @@ import {
   type AccessProbe,
   type AccountConnectionInfo,
   type AccountReachability,
-} from './account-route';
+} from './account-route.ts';
 
 const own: AccountConnectionInfo = {
   account: accountId('ORDERS'),

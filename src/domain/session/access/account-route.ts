@@ -1,7 +1,7 @@
-import { defaultAccount, type AccountId, type DomainName } from '../../base/ids';
-import { isToken } from '../../base/token';
-import type { ConnectionState } from '../../replies/observation';
-import type { UserPermissions } from '../../replies/servers';
+import { defaultAccount, type AccountId, type DomainName } from '#domain/base/ids.ts';
+import { isToken } from '#domain/base/token.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { UserPermissions } from '#domain/replies/servers.ts';
 
 /** One attempt to reach an account's API. */
 export interface AccessProbe {

@@ -1,4 +1,4 @@
-import type { Role } from './roles';
+import type { Role } from './roles.ts';
 
 export type ConnectProblemCode =
   | 'invalidUrl'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { may, type Operation } from '../../../contract/contract';
-import { accountId } from '../../base/ids';
-import { lackOf, rightsOf, type Grants } from './grants';
+import { may, type Operation } from '#contract/contract.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { lackOf, rightsOf, type Grants } from './grants.ts';
 
 const account = accountId('ORDERS');
 const everything: Grants = { held: { role: 'administrator' }, tenant: null, around: 'top' };

@@ -1,6 +1,6 @@
-import type { AccountId } from '../../base/ids';
-import { roles, type Rights, type Role } from './roles';
-import { scopes, type Scope } from './scopes';
+import type { AccountId } from '#domain/base/ids.ts';
+import { roles, type Rights, type Role } from './roles.ts';
+import { scopes, type Scope } from './scopes.ts';
 
 /** What a control or a screen needs in order to be offered. */
 export type Need = (rights: Rights) => boolean;

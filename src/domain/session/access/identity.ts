@@ -1,8 +1,8 @@
-import type { AccountId } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
-import type { UserPermissions } from '../../replies/servers';
-import type { Credentials } from './credentials';
-import type { UserRights } from './rights';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { UserPermissions } from '#domain/replies/servers.ts';
+import type { Credentials } from './credentials.ts';
+import type { UserRights } from './rights.ts';
 
 /** Our identity, as far as the cluster reports it. */
 export interface Identity {

@@ -1,4 +1,4 @@
-import type { UserRights } from './rights';
+import type { UserRights } from './rights.ts';
 
 /** How much of a cluster Conclave can see, from least to most. */
 const accessLevels = ['account', 'monitoring', 'system'] as const;

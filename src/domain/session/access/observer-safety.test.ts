@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isObserverSafe } from './observer-safety';
+import { isObserverSafe } from './observer-safety.ts';
 
 it.each([
   ['2.9.25', false],

@@ -1,4 +1,4 @@
-import { compareVersions, parseVersion, type Version } from '../../base/version';
+import { compareVersions, parseVersion, type Version } from '#domain/base/version.ts';
 
 const fixedIn = (minor: number, patch: number): Version => ({ major: 2, minor, patch, pre: '' });
 

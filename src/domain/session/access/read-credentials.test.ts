@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { credentialsFile, newUser } from '../../../testing/user-credentials';
-import { isPublicKey } from './account-route';
-import { maxCredentialsLength, readCredentials } from './read-credentials';
-import { userClaims, userKeys } from './user-keys';
+import { credentialsFile, newUser } from '#testing/user-credentials.ts';
+import { isPublicKey } from './account-route.ts';
+import { maxCredentialsLength, readCredentials } from './read-credentials.ts';
+import { userClaims, userKeys } from './user-keys.ts';
 
 let ada: Awaited<ReturnType<typeof newUser>>;
 beforeAll(async () => void (ada = await newUser()));

@@ -1,7 +1,7 @@
-import { isRecord } from '../../../lib/is-record';
-import { err, ok, type Result } from '../../../lib/result';
-import { splitUserInfo, urlSecret, type Credentials, type SharedSecret } from './credentials';
-import { isUnsupportedSeed, userKeys } from './user-keys';
+import { isRecord } from '#lib/is-record.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { splitUserInfo, urlSecret, type Credentials, type SharedSecret } from './credentials.ts';
+import { isUnsupportedSeed, userKeys } from './user-keys.ts';
 
 /** Maximum length of the input, in characters. A credentials file has about a thousand. */
 export const maxCredentialsLength = 64 * 1024;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { monitoringRecipe, setupOf, setups, systemUserRecipe } from './recipes';
+import { monitoringRecipe, setupOf, setups, systemUserRecipe } from './recipes.ts';
 
 const key = 'B'.repeat(55);
 

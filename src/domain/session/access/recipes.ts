@@ -1,8 +1,8 @@
-import { defaultAccount } from '../../base/ids';
-import { redactedUser } from '../../replies/servers';
-import { isPublicKey } from './account-route';
-import type { Identity } from './identity';
-import { hashPlaceholder, nscSystemAccountLookup } from './snippet';
+import { defaultAccount } from '#domain/base/ids.ts';
+import { redactedUser } from '#domain/replies/servers.ts';
+import { isPublicKey } from './account-route.ts';
+import type { Identity } from './identity.ts';
+import { hashPlaceholder, nscSystemAccountLookup } from './snippet.ts';
 
 /** The ways in which servers without a system user are set up. */
 export const setups = ['open', 'user', 'token', 'accounts', 'operator', 'helm'] as const;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { UserPermissions } from '../../replies/servers';
-import { isReadOnlyUser, mayPublish, patternMatches } from './rights';
+import type { UserPermissions } from '#domain/replies/servers.ts';
+import { isReadOnlyUser, mayPublish, patternMatches } from './rights.ts';
 
 const everything = { allow: null, deny: [] };
 const publish = (allow: readonly string[] | null, deny: readonly string[] = []): UserPermissions => ({

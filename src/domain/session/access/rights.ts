@@ -1,4 +1,4 @@
-import type { UserPermissions } from '../../replies/servers';
+import type { UserPermissions } from '#domain/replies/servers.ts';
 
 /** What is known of a user's permissions. 2.9 reports none, so the role is unknown there. */
 export interface UserRights {

@@ -1,5 +1,5 @@
-import type { AccountId } from '../../base/ids';
-import type { Scope } from './scopes';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { Scope } from './scopes.ts';
 
 /** The roles that the service gives to people, each with all rights of the one before it. */
 export const roles = ['viewer', 'operator', 'administrator'] as const;

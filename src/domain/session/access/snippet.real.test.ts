@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, expect, it } from 'vitest';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
-import { accountId } from '../../base/ids';
-import { accessSnippet } from './snippet';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { accessSnippet } from './snippet.ts';
 
 const folder = mkdtempSync(`${tmpdir()}/conclave-snippet-`);
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { accountId } from '../../base/ids';
-import { accessSnippet } from './snippet';
+import { accountId } from '#domain/base/ids.ts';
+import { accessSnippet } from './snippet.ts';
 
 const facts = (account: string, name = account) => ({
   account: accountId(account),

@@ -1,7 +1,7 @@
-import type { AccountId } from '../../base/ids';
-import { shellArgument } from '../../base/shell';
-import { isToken } from '../../base/token';
-import { isDefaultAccount, isPublicKey } from './account-route';
+import type { AccountId } from '#domain/base/ids.ts';
+import { shellArgument } from '#domain/base/shell.ts';
+import { isToken } from '#domain/base/token.ts';
+import { isDefaultAccount, isPublicKey } from './account-route.ts';
 
 /** Configuration that gives the system account access to another account's API and advisories. */
 export type AccessSnippet =

@@ -1,6 +1,6 @@
-import { isRecord } from '../../../lib/is-record';
-import type { DurationMs } from '../../base/time';
-import type { Credentials } from './credentials';
+import { isRecord } from '#lib/is-record.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Credentials } from './credentials.ts';
 
 /** The credentials of a user in a JWT-based account. */
 export interface UserKeys {

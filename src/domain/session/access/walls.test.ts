@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { wallAddress, wallDraftSchema } from './walls';
+import { wallAddress, wallDraftSchema } from './walls.ts';
 
 it.each([
   ['', true],

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { DurationMs } from '../../base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 export const wallLimits = { walls: 100, nameLength: 60 } as const;
 /** How long a wall's one-time address waits for its browser. */

@@ -1,4 +1,4 @@
-import type { InstallationConfig } from './config';
+import type { InstallationConfig } from './config.ts';
 
 /** An error in `config.json`. Each has its own message. */
 export type ConfigFault = FileFault | ConfigFieldFault;

@@ -1,6 +1,6 @@
-import { err, ok, type Result } from '../../../lib/result';
-import { decodeText } from '../../../lib/unicode-text';
-import type { FileFault } from './config-fault';
+import { err, ok, type Result } from '#lib/result.ts';
+import { decodeText } from '#lib/unicode-text.ts';
+import type { FileFault } from './config-fault.ts';
 
 export function parseConfig(bytes: Uint8Array): Result<unknown, FileFault> {
   const whole = decodeText(bytes);

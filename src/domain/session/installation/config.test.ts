@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaults, mayHideAudit, readConfig, type InstallationConfig } from './config';
+import { defaults, mayHideAudit, readConfig, type InstallationConfig } from './config.ts';
 
 const whole: InstallationConfig = {
   servers: [{ name: 'Production', urls: ['wss://nats.example.com'] }],

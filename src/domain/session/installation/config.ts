@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import type { AuditPolicy, AuditTarget } from './audit-target';
-import type { ConfigFault, ConfigFieldFault } from './config-fault';
-import { parseConfig } from './config-text';
+import type { AuditPolicy, AuditTarget } from './audit-target.ts';
+import type { ConfigFault, ConfigFieldFault } from './config-fault.ts';
+import { parseConfig } from './config-text.ts';
 import { embedSetting } from './embed-setting.ts';
-import { maybeAudit } from './maybe-audit';
-import { defaultPollLimits, pollBudgetSetting, type PollLimits } from './poll-limits';
-import type { StreamingAddress } from './streaming-address';
+import { maybeAudit } from './maybe-audit.ts';
+import { defaultPollLimits, pollBudgetSetting, type PollLimits } from './poll-limits.ts';
+import type { StreamingAddress } from './streaming-address.ts';
 import { streamingEntry, streamingSetting } from './streaming-setting.ts';
-import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds';
+import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds.ts';
 
 /** This installation's settings, from the `config.json` next to the page. */
 export interface InstallationConfig {

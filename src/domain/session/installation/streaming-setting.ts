@@ -1,6 +1,6 @@
 // JavaScript, because the demo's page server uses this file without a build.
 import * as v from 'valibot';
-import type { StreamingAddress } from './streaming-address';
+import type { StreamingAddress } from './streaming-address.ts';
 
 /** The origin of a monitoring port. The paths are Conclave's own. */
 export const monitorOrigin = v.pipe(

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 const second = 1000;
 const units = { ms: 1, s: second, m: 60 * second, h: 3600 * second, d: 86_400 * second } as const;

@@ -1,11 +1,11 @@
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import { freeBytes } from '../../cluster/placement/constraints';
-import { limitsFor } from '../../config/stream/context';
-import { streamConfig } from '../../config/stream/fields';
-import { previewPlacement } from '../../config/stream/placement-preview';
-import type { ChannelObstacle, ChannelPlan } from './move';
-import { ByteReservations } from './reservations';
-import { lowestLimit, type TargetAccount, type TargetStream } from './target';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { freeBytes } from '#domain/cluster/placement/constraints.ts';
+import { limitsFor } from '#domain/config/stream/context.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { previewPlacement } from '#domain/config/stream/placement-preview.ts';
+import type { ChannelObstacle, ChannelPlan } from './move.ts';
+import { ByteReservations } from './reservations.ts';
+import { lowestLimit, type TargetAccount, type TargetStream } from './target.ts';
 
 /**
  * What the channels of a move share: the account's streams and storage, and the servers' storage and HA assets. A

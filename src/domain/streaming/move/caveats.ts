@@ -1,6 +1,6 @@
-import type { StreamingChannel } from '../system/channel';
-import type { ChannelPlan, MoveCaveat } from './move';
-import { isOwnClient } from './names';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import type { ChannelPlan, MoveCaveat } from './move.ts';
+import { isOwnClient } from './names.ts';
 
 export function caveatsOf(plans: readonly ChannelPlan[], channels: readonly StreamingChannel[]): readonly MoveCaveat[] {
   const moved = plans.filter(({ isSkipped }) => !isSkipped);

@@ -1,15 +1,15 @@
-import { count, type Limit } from '../../base/count';
-import type { DurationMs, DurationNs } from '../../base/time';
-import { consumerConfig } from '../../config/consumer/fields';
-import { consumerSettings } from '../../config/consumer/wire';
-import type { ConfigText } from '../../config/schema/compare-config';
-import { jsonText } from '../../config/schema/json-text';
-import { streamConfig, type StreamConfig } from '../../config/stream/fields';
-import { streamRequest } from '../../config/stream/wire';
-import { consumerMetadata, withStreamMark, type ChannelProof, type ConsumerMark } from './marks';
-import type { ChannelPlan, ConsumerPlan } from './move';
-import { copySubject, gapSubject } from './names';
-import { lowestLimit, type ChannelCopy } from './target';
+import { count, type Limit } from '#domain/base/count.ts';
+import type { DurationMs, DurationNs } from '#domain/base/time.ts';
+import { consumerConfig } from '#domain/config/consumer/fields.ts';
+import { consumerSettings } from '#domain/config/consumer/wire.ts';
+import type { ConfigText } from '#domain/config/schema/compare-config.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { streamRequest } from '#domain/config/stream/wire.ts';
+import { consumerMetadata, withStreamMark, type ChannelProof, type ConsumerMark } from './marks.ts';
+import type { ChannelPlan, ConsumerPlan } from './move.ts';
+import { copySubject, gapSubject } from './names.ts';
+import { lowestLimit, type ChannelCopy } from './target.ts';
 
 /** Servers refuse a shorter `max_age` (ms). */
 const minAge: DurationMs = 100;

@@ -1,7 +1,7 @@
-import type { ChannelSubscription } from '../system/channel';
-import type { ConsumerPlan, MovedDurable } from './move';
-import { distinctNames } from './names';
-import { lowestLimit } from './target';
+import type { ChannelSubscription } from '#domain/streaming/system/channel.ts';
+import type { ConsumerPlan, MovedDurable } from './move.ts';
+import { distinctNames } from './names.ts';
+import { lowestLimit } from './target.ts';
 
 /**
  * One consumer for each durable subscription, and one for all members of a durable queue group. `allowed`: the highest

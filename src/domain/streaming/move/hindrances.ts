@@ -1,4 +1,4 @@
-import { isAtPosition } from './durables';
+import { isAtPosition } from './durables.ts';
 import type {
   BlockedChannel,
   ChannelObstacle,
@@ -7,7 +7,7 @@ import type {
   MovePlan,
   MoveTrouble,
   SwitchHindrance,
-} from './move';
+} from './move.ts';
 
 /** Whether the channel cannot be read, so that it may have grown unseen. */
 export function hidesChannel({ kind }: MoveTrouble): boolean {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { MovedChannel, MovedDurable } from './move';
+import type { MovedChannel, MovedDurable } from './move.ts';
 
 /* A move keeps all its state in the metadata of its streams and consumers. These keys and values are a format. */
 

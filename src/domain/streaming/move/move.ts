@@ -1,8 +1,8 @@
-import type { AccountQueryFailure } from '../../account/queries';
-import type { Outcome } from '../../actions/commands/command';
-import type { AccountId, DomainName } from '../../base/ids';
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { ChannelLimits } from '../system/channel';
+import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { Outcome } from '#domain/actions/commands/command.ts';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ChannelLimits } from '#domain/streaming/system/channel.ts';
 
 /** What the operator chooses. A channel that an earlier run has begun keeps its stream. */
 export interface MoveChoices {

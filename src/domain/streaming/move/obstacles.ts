@@ -1,11 +1,11 @@
-import { deepEqual } from '../../base/equality';
-import { isPublishSubject, isReservedSubject, isSendable, subjectsOverlap } from '../../base/subjects';
-import { isLimit } from '../../config/stream/context';
-import type { StreamingChannel } from '../system/channel';
-import { maxConsumersOf } from './configs';
-import type { ChannelObstacle, ChannelPlan } from './move';
-import { copySubject, gapSubject, isOwnClient, ownConsumerPrefix } from './names';
-import { lowestLimit, type TargetAccount, type TargetStream } from './target';
+import { deepEqual } from '#domain/base/equality.ts';
+import { isPublishSubject, isReservedSubject, isSendable, subjectsOverlap } from '#domain/base/subjects.ts';
+import { isLimit } from '#domain/config/stream/context.ts';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import { maxConsumersOf } from './configs.ts';
+import type { ChannelObstacle, ChannelPlan } from './move.ts';
+import { copySubject, gapSubject, isOwnClient, ownConsumerPrefix } from './names.ts';
+import { lowestLimit, type TargetAccount, type TargetStream } from './target.ts';
 
 /** What is in the way of one channel's stream, whatever the others need. `copy`: that stream, if it exists. */
 export function streamObstacle(

@@ -1,5 +1,5 @@
-import type { DurationMs } from '../../base/time';
-import type { MoveRun } from './move';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { MoveRun } from './move.ts';
 
 export interface PaceSample {
   readonly at: number;

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { domainName, streamName } from '../../base/ids';
-import { placementContext } from '../../cluster/placement/constraints';
-import type { AccountLimits } from '../../config/stream/context';
-import { streamConfig, type StreamConfig } from '../../config/stream/fields';
-import { readStreamConfig } from '../../config/stream/wire';
-import type { StreamingChannel } from '../system/channel';
-import { caveatsOf } from './caveats';
-import { copyingStream, streamWithInFlight, switchedStream } from './configs';
-import { consumerStart, planConsumers, rangesText } from './durables';
-import { hindrancesBetween } from './hindrances';
-import { readStreamMark } from './marks';
-import type { MovedDurable, MovePlan } from './move';
-import { paceOf, withSample, type PaceSample } from './pace';
-import { planChannels } from './plan';
-import { copiesAmong, type TargetAccount, type TargetStream } from './target';
+import { domainName, streamName } from '#domain/base/ids.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import type { AccountLimits } from '#domain/config/stream/context.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import { caveatsOf } from './caveats.ts';
+import { copyingStream, streamWithInFlight, switchedStream } from './configs.ts';
+import { consumerStart, planConsumers, rangesText } from './durables.ts';
+import { hindrancesBetween } from './hindrances.ts';
+import { readStreamMark } from './marks.ts';
+import type { MovedDurable, MovePlan } from './move.ts';
+import { paceOf, withSample, type PaceSample } from './pace.ts';
+import { planChannels } from './plan.ts';
+import { copiesAmong, type TargetAccount, type TargetStream } from './target.ts';
 
 const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
 const channel = (name: string, more = {}) => ({

@@ -1,11 +1,11 @@
-import { utf8Bytes } from '../../base/subjects';
-import type { StreamingChannel } from '../system/channel';
-import { MoveBudget } from './budget';
-import { planConsumers } from './durables';
-import type { ChannelPlan, MoveChoices, StreamAllowance } from './move';
-import { distinctNames } from './names';
-import { durableObstacle, streamObstacle } from './obstacles';
-import { allowanceIn, copiesAmong, lowestLimit, type ChannelCopy, type TargetAccount } from './target';
+import { utf8Bytes } from '#domain/base/subjects.ts';
+import type { StreamingChannel } from '#domain/streaming/system/channel.ts';
+import { MoveBudget } from './budget.ts';
+import { planConsumers } from './durables.ts';
+import type { ChannelPlan, MoveChoices, StreamAllowance } from './move.ts';
+import { distinctNames } from './names.ts';
+import { durableObstacle, streamObstacle } from './obstacles.ts';
+import { allowanceIn, copiesAmong, lowestLimit, type ChannelCopy, type TargetAccount } from './target.ts';
 
 /** The NATS Streaming system that channels move from. */
 export interface MoveOrigin {

@@ -1,8 +1,8 @@
-import { lowestVersion } from '../../base/version';
-import { limitsFor } from '../../config/stream/context';
-import { streamConfig } from '../../config/stream/fields';
-import { replicaCounter } from '../../config/stream/rules-capacity';
-import { lowestLimit, type TargetAccount } from './target';
+import { lowestVersion } from '#domain/base/version.ts';
+import { limitsFor } from '#domain/config/stream/context.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { replicaCounter } from '#domain/config/stream/rules-capacity.ts';
+import { lowestLimit, type TargetAccount } from './target.ts';
 
 /**
  * The file storage that byte limits reserve in an account. Some servers grant a replicated stream more than the account

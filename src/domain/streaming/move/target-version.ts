@@ -1,7 +1,7 @@
-import type { DomainName } from '../../base/ids';
-import { compareVersions, parseVersion, type Version } from '../../base/version';
-import type { ServerModel } from '../../cluster/model/cluster-model';
-import type { MoveRefusal } from './move';
+import type { DomainName } from '#domain/base/ids.ts';
+import { compareVersions, parseVersion, type Version } from '#domain/base/version.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { MoveRefusal } from './move.ts';
 
 /** `first_seq`, metadata and subject transforms. */
 const moveSince: Version = { major: 2, minor: 10, patch: 0, pre: '' };

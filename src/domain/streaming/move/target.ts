@@ -1,9 +1,15 @@
-import type { Limit } from '../../base/count';
-import { isLimit, limitsFor, type ExistingStream, type Limits, type PlacementScope } from '../../config/stream/context';
-import type { StreamConfig } from '../../config/stream/fields';
-import type { ServerLimits } from '../../replies/jsz';
-import { readStreamMark, type ConsumerMark, type StreamMark } from './marks';
-import type { StreamAllowance } from './move';
+import type { Limit } from '#domain/base/count.ts';
+import {
+  isLimit,
+  limitsFor,
+  type ExistingStream,
+  type Limits,
+  type PlacementScope,
+} from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { ServerLimits } from '#domain/replies/jsz.ts';
+import { readStreamMark, type ConsumerMark, type StreamMark } from './marks.ts';
+import type { StreamAllowance } from './move.ts';
 
 /** The account that channels move to, and its servers. */
 export interface TargetAccount {

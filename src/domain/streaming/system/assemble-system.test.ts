@@ -1,8 +1,15 @@
 import { expect, it } from 'vitest';
-import { localMs as at } from '../../base/time';
-import { assembleSystem } from './assemble-system';
-import type { HeartbeatFacts, MonitoredServer, MonitorFacts, PingFacts, ProcessFacts, StreamingFacts } from './facts';
-import type { MonitorFailure } from './system';
+import { localMs as at } from '#domain/base/time.ts';
+import { assembleSystem } from './assemble-system.ts';
+import type {
+  HeartbeatFacts,
+  MonitoredServer,
+  MonitorFacts,
+  PingFacts,
+  ProcessFacts,
+  StreamingFacts,
+} from './facts.ts';
+import type { MonitorFailure } from './system.ts';
 
 const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
 const storeWith = (...patterns: readonly string[]) => ({

@@ -1,12 +1,12 @@
-import { compareNames } from '../../../lib/compare-names';
-import type { LocalMs } from '../../base/time';
-import type { StreamingFacts } from './facts';
-import { judgeMember, silentMember } from './members';
-import { serviceOf } from './service';
-import { channelsOf, partitionsOf, sharesOf } from './shares';
-import { isOfOtherCluster, sightingsOf } from './sightings';
-import { withoutPredecessors } from './succession';
-import type { MonitorStatus, StreamingMember, StreamingService, StreamingSystem } from './system';
+import { compareNames } from '#lib/compare-names.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamingFacts } from './facts.ts';
+import { judgeMember, silentMember } from './members.ts';
+import { serviceOf } from './service.ts';
+import { channelsOf, partitionsOf, sharesOf } from './shares.ts';
+import { isOfOtherCluster, sightingsOf } from './sightings.ts';
+import { withoutPredecessors } from './succession.ts';
+import type { MonitorStatus, StreamingMember, StreamingService, StreamingSystem } from './system.ts';
 
 /** `previous` gives the service its age, and keeps a cluster id that was found when another one appears. */
 export function assembleSystem(facts: StreamingFacts, previous: StreamingSystem | null, now: LocalMs): StreamingSystem {

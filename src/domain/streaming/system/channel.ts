@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../base/time';
+import type { DurationMs } from '#domain/base/time.ts';
 
 /** As in NATS Streaming, 0 means no limit. */
 export interface ChannelLimits {

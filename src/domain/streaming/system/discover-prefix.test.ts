@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { discoverPrefixIn, discoverPrefixOf } from './discover-prefix';
+import { discoverPrefixIn, discoverPrefixOf } from './discover-prefix.ts';
 
 it.each([
   ['corp.find', 'corp.find'],

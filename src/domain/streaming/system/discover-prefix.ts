@@ -1,4 +1,4 @@
-import type { ProcessFacts } from './facts';
+import type { ProcessFacts } from './facts.ts';
 
 const defaultPrefix = '_STAN.discover';
 

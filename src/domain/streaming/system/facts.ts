@@ -1,9 +1,9 @@
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { ConnectionState } from '../../replies/observation';
-import type { ConnectProblem } from '../../session/access/errors';
-import type { StreamingAddress } from '../../session/installation/streaming-address';
-import type { StreamingChannel } from './channel';
-import type { MonitorFailure, StreamingStore } from './system';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import type { StreamingChannel } from './channel.ts';
+import type { MonitorFailure, StreamingStore } from './system.ts';
 
 /**
  * The latest report of each source. A response has the time of its request, so that a slow one cannot outweigh a

@@ -1,6 +1,6 @@
-import { patternMatches } from '../../session/access/rights';
-import type { ChannelLimits } from './channel';
-import type { StreamingStore } from './system';
+import { patternMatches } from '#domain/session/access/rights.ts';
+import type { ChannelLimits } from './channel.ts';
+import type { StreamingStore } from './system.ts';
 
 type PatternLimits = StreamingStore['channelLimits'][number];
 

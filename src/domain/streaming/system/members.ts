@@ -1,7 +1,7 @@
-import { localMs, type LocalMs } from '../../base/time';
-import type { StreamingFacts } from './facts';
-import type { Sightings } from './sightings';
-import type { StreamingMember } from './system';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import type { StreamingFacts } from './facts.ts';
+import type { Sightings } from './sightings.ts';
+import type { StreamingMember } from './system.ts';
 
 /** A member, with what the other parts of the picture need to know about it. */
 export interface JudgedMember {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test, tries } from '../../../testing/property';
-import { isChannelName, overlapsOf, takersOf, unservedChannels, unservedClaims } from './patterns';
-import type { ChannelPartition } from './system';
+import { fc, test, tries } from '#testing/property.ts';
+import { isChannelName, overlapsOf, takersOf, unservedChannels, unservedClaims } from './patterns.ts';
+import type { ChannelPartition } from './system.ts';
 
 const up = (member: string, ...patterns: string[]): ChannelPartition => ({ member, patterns, isServed: true });
 const down = (member: string, ...patterns: string[]): ChannelPartition => ({ member, patterns, isServed: false });

@@ -1,5 +1,5 @@
-import { isPublishSubject, isSendable, isSubset, subjectsOverlap } from '../../base/subjects';
-import type { ChannelPartition } from './system';
+import { isPublishSubject, isSendable, isSubset, subjectsOverlap } from '#domain/base/subjects.ts';
+import type { ChannelPartition } from './system.ts';
 
 /** One pattern of one server. */
 export interface ChannelClaim {

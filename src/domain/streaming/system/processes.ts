@@ -1,7 +1,7 @@
-import type { LocalMs } from '../../base/time';
-import { clusterIdIn } from './connection-name';
-import { discoverPrefixIn } from './discover-prefix';
-import type { ProcessFacts, StreamingProcess } from './facts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { clusterIdIn } from './connection-name.ts';
+import { discoverPrefixIn } from './discover-prefix.ts';
+import type { ProcessFacts, StreamingProcess } from './facts.ts';
 
 /** One NATS server's connections that listen to the subjects of streaming servers. */
 export interface ListenerReport {

@@ -1,8 +1,8 @@
-import type { DurationMs, LocalMs } from '../../base/time';
-import type { StreamingFacts } from './facts';
-import type { JudgedMember } from './members';
-import { areRivals } from './succession';
-import type { StreamingService, UnservedReason } from './system';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamingFacts } from './facts.ts';
+import type { JudgedMember } from './members.ts';
+import { areRivals } from './succession.ts';
+import type { StreamingService, UnservedReason } from './system.ts';
 
 /** Another server's URL takes less than this, so a longer wait means that none is reachable. */
 const reconnectTime: DurationMs = 1000;

@@ -1,8 +1,8 @@
-import { localMs } from '../../base/time';
-import type { StreamingFacts } from './facts';
-import type { JudgedMember } from './members';
-import { configuredPatterns } from './sightings';
-import type { ChannelList, ChannelPartition } from './system';
+import { localMs } from '#domain/base/time.ts';
+import type { StreamingFacts } from './facts.ts';
+import type { JudgedMember } from './members.ts';
+import { configuredPatterns } from './sightings.ts';
+import type { ChannelList, ChannelPartition } from './system.ts';
 
 /** The members that stand for the same channels. */
 export interface ChannelShare {

@@ -1,4 +1,4 @@
-import type { HeartbeatFacts, MonitorFacts, ProcessFacts, StreamingFacts } from './facts';
+import type { HeartbeatFacts, MonitorFacts, ProcessFacts, StreamingFacts } from './facts.ts';
 
 /** What each source says about one and the same server. At least one is set. */
 export interface Sightings {

@@ -1,6 +1,6 @@
 /** Two members of one group that were both last seen active have either followed each other, or are rivals. */
-import type { JudgedMember } from './members';
-import { configuredPatterns } from './sightings';
+import type { JudgedMember } from './members.ts';
+import { configuredPatterns } from './sightings.ts';
 
 /** Whether they have been active at the same time. */
 export function areRivals(a: JudgedMember, b: JudgedMember): boolean {

@@ -1,10 +1,10 @@
-import type { AccountId } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
-import type { ConnectionState } from '../../replies/observation';
-import type { Credentials } from '../../session/access/credentials';
-import type { ConnectProblem } from '../../session/access/errors';
-import type { StreamingAddress } from '../../session/installation/streaming-address';
-import type { ChannelLimits, StreamingChannel } from './channel';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { ConnectionState } from '#domain/replies/observation.ts';
+import type { Credentials } from '#domain/session/access/credentials.ts';
+import type { ConnectProblem } from '#domain/session/access/errors.ts';
+import type { StreamingAddress } from '#domain/session/installation/streaming-address.ts';
+import type { ChannelLimits, StreamingChannel } from './channel.ts';
 
 /** As an ordinary user of the account that the streaming servers are in. */
 export interface StreamingSignIn extends StreamingAddress {

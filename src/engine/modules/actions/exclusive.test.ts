@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { memoryLocks } from '../../../testing/engine/locks';
-import { exclusiveRunner } from './exclusive';
+import { memoryLocks } from '#testing/engine/locks.ts';
+import { exclusiveRunner } from './exclusive.ts';
 
 it('runs one task at a time across all callers of the same lock', async () => {
   const locks = memoryLocks();

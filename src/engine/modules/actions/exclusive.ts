@@ -1,4 +1,4 @@
-import { withWebLock } from '../../../lib/web-lock';
+import { withWebLock } from '#lib/web-lock.ts';
 
 /**
  * Runs one task at a time across all pages of the browser that use the same name. Returns `null` if another task is

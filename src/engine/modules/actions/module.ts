@@ -1,25 +1,25 @@
-import type { Commands } from '../../../commands/create-commands';
-import type { CommandDeps } from '../../../commands/deps';
-import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
-import type { StreamKey } from '../../../domain/base/ids';
-import { isOver } from '../../../domain/handovers/course';
-import type { OpError } from '../../../domain/session/access/errors';
-import { levelOf } from '../../../domain/session/access/levels';
-import { err, ok, type Result } from '../../../lib/result';
-import { notAvailable, type OpCall, type OpHandlers } from '../../serving/op-server';
-import { clusterKey } from '../../session/cluster-row';
-import type { EngineModule, ModuleContext } from '../../session/module';
-import { ActivityModule } from '../activity/module';
-import { actorOf } from '../audit/audit';
-import { AuditModule } from '../audit/module';
-import { isLossRequested } from '../diagnosis/explaining-requests';
-import { DiagnosisModule } from '../diagnosis/module';
-import { HandoversModule } from '../handovers/module';
-import { LeadershipsModule } from '../leaderships/module';
-import { RunsModule } from '../runs/module';
-import { StreamingModule } from '../streaming/module';
-import { exclusiveRunner } from './exclusive';
-import { RememberedAccounts } from './remembered-accounts';
+import type { Commands } from '#commands/create-commands.ts';
+import type { CommandDeps } from '#commands/deps.ts';
+import type { ActingTenant, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { isOver } from '#domain/handovers/course.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { levelOf } from '#domain/session/access/levels.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { notAvailable, type OpCall, type OpHandlers } from '#engine/serving/op-server.ts';
+import { clusterKey } from '#engine/session/cluster-row.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { actorOf } from '#engine/modules/audit/audit.ts';
+import { AuditModule } from '#engine/modules/audit/module.ts';
+import { isLossRequested } from '#engine/modules/diagnosis/explaining-requests.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { HandoversModule } from '#engine/modules/handovers/module.ts';
+import { LeadershipsModule } from '#engine/modules/leaderships/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { StreamingModule } from '#engine/modules/streaming/module.ts';
+import { exclusiveRunner } from './exclusive.ts';
+import { RememberedAccounts } from './remembered-accounts.ts';
 
 /** All that changes a cluster or reads an account's contents. Its code is loaded on first use, and never if read-only. */
 export class ActionsModule implements EngineModule {

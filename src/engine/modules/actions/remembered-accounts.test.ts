@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
-import { defaultAccount as account } from '../../../domain/base/ids';
-import { localMs } from '../../../domain/base/time';
-import { err } from '../../../lib/result';
-import type { Transport } from '../../../transport/transport';
-import { RememberedAccounts } from './remembered-accounts';
+import { defaultAccount as account } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { err } from '#lib/result.ts';
+import type { Transport } from '#transport/transport.ts';
+import { RememberedAccounts } from './remembered-accounts.ts';
 
 const entry = { account, inboxPrefix: null };
 const anonymous = { ...entry, urls: [], credentials: { kind: 'anonymous' } } as const;

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import type { Commands } from '../../../commands/create-commands';
-import { accountId, type AccountId } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import type { AccountSignIn } from '../../../domain/session/access/identity';
-import { Serial } from '../../../lib/serial';
-import type { ModuleContext } from '../../session/module';
+import type { Commands } from '#commands/create-commands.ts';
+import { accountId, type AccountId } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { AccountSignIn } from '#domain/session/access/identity.ts';
+import { Serial } from '#lib/serial.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
 
 type Connections = Pick<Commands['accounts'], 'connect' | 'own'>;
 

@@ -6,10 +6,10 @@ import {
   type ActivityFacts,
   type ActivityRow,
   type ActivityShelf,
-} from '../../../domain/actions/audit/activity';
-import { deepEqual } from '../../../domain/base/equality';
-import type { DurationMs } from '../../../domain/base/time';
-import { EventArchive } from './event-archive';
+} from '#domain/actions/audit/activity.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { EventArchive } from './event-archive.ts';
 
 /** A repetition after a longer time gets an entry of its own (ms). */
 const maxRepeatGap: DurationMs = 3_600_000;

@@ -1,4 +1,4 @@
-import type { ActivityFacts, ActivityRow } from '../../../domain/actions/audit/activity';
+import type { ActivityFacts, ActivityRow } from '#domain/actions/audit/activity.ts';
 import {
   consumerKey,
   domainName,
@@ -8,8 +8,8 @@ import {
   type DomainName,
   type ServerName,
   type StreamName,
-} from '../../../domain/base/ids';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+} from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** What an entry of the timeline is about. */
 export type ActivitySubject = Pick<ActivityFacts, 'subject' | 'place'>;

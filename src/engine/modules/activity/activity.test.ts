@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { maxEntries } from '../../../domain/actions/audit/activity';
+import { maxEntries } from '#domain/actions/audit/activity.ts';
 import {
   accountId,
   consumerKey,
@@ -8,12 +8,12 @@ import {
   serverName,
   streamKey,
   streamName,
-} from '../../../domain/base/ids';
-import type { Advisory, AssetEvent, Observation } from '../../../domain/replies/observation';
-import { aCluster, at } from '../../../testing/builders';
-import { aRun } from '../../../testing/evacuate';
-import { Replay } from '../../../testing/replay';
-import { Activity } from './activity';
+} from '#domain/base/ids.ts';
+import type { Advisory, AssetEvent, Observation } from '#domain/replies/observation.ts';
+import { aCluster, at } from '#testing/builders.ts';
+import { aRun } from '#testing/evacuate.ts';
+import { Replay } from '#testing/replay.ts';
+import { Activity } from './activity.ts';
 
 const asset = (stream: string, consumer: string | null = null) => ({
   time: null,

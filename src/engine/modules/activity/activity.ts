@@ -1,17 +1,17 @@
-import type { ActivityRow, ClusterEventKind } from '../../../domain/actions/audit/activity';
-import { actionNameOf } from '../../../domain/actions/commands/action-name';
-import type { Command, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
-import { subjectOf } from '../../../domain/actions/commands/subject';
-import { personOf, type EvacuationRun, type EvacuationRunState } from '../../../domain/actions/evacuation/evacuation';
-import type { LocalMs } from '../../../domain/base/time';
-import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import type { Leadership } from '../../../domain/cluster/raft/leadership';
-import { isReader } from '../../../domain/cluster/verification/readers';
-import type { Advisory, Observation } from '../../../domain/replies/observation';
-import { ActivityLog } from './activity-log';
-import { assetSubject, serverSubject, threadOf, type ActivitySubject } from './activity-subject';
-import { RecentIds } from './recent-ids';
-import { StreamChanges, targetOf } from './stream-changes';
+import type { ActivityRow, ClusterEventKind } from '#domain/actions/audit/activity.ts';
+import { actionNameOf } from '#domain/actions/commands/action-name.ts';
+import type { Command, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { personOf, type EvacuationRun, type EvacuationRunState } from '#domain/actions/evacuation/evacuation.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Leadership } from '#domain/cluster/raft/leadership.ts';
+import { isReader } from '#domain/cluster/verification/readers.ts';
+import type { Advisory, Observation } from '#domain/replies/observation.ts';
+import { ActivityLog } from './activity-log.ts';
+import { assetSubject, serverSubject, threadOf, type ActivitySubject } from './activity-subject.ts';
+import { RecentIds } from './recent-ids.ts';
+import { StreamChanges, targetOf } from './stream-changes.ts';
 
 const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ClusterEventKind>> = {
   running: 'evacuationBegun',

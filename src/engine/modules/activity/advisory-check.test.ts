@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { accountId } from '../../../domain/base/ids';
-import { fakeClock } from '../../../testing/fakes/fake-clock';
-import { AdvisoryCheck, echoTime } from './advisory-check';
+import { accountId } from '#domain/base/ids.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { AdvisoryCheck, echoTime } from './advisory-check.ts';
 
 it('checks the accounts of all that ask at the same time, each once', async () => {
   const clock = fakeClock();

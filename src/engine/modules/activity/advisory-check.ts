@@ -1,7 +1,7 @@
-import type { AdvisoryCoverage } from '../../../domain/actions/audit/advisory-coverage';
-import type { Clock } from '../../../domain/base/clock';
-import type { AccountId } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
+import type { AdvisoryCoverage } from '#domain/actions/audit/advisory-coverage.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
 /** A response's audit advisory is sent right after it (ms). */
 export const echoTime: DurationMs = 3000;

@@ -1,10 +1,10 @@
-import { configChanges } from '../../../domain/actions/audit/config-changes';
-import { consumerKey, streamKey, type AccountId, type StreamKey } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { AccountEvent, AssetAction, AssetConfig, EventChannel } from '../../../domain/replies/client-event';
-import type { ActivityEntry, ActivityLog } from './activity-log';
-import { assetSubject, threadOf } from './activity-subject';
+import { configChanges } from '#domain/actions/audit/config-changes.ts';
+import { consumerKey, streamKey, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { AccountEvent, AssetAction, AssetConfig, EventChannel } from '#domain/replies/client-event.ts';
+import type { ActivityEntry, ActivityLog } from './activity-log.ts';
+import { assetSubject, threadOf } from './activity-subject.ts';
 
 /** A change's two advisories may come from different servers. On an idle cluster they are up to 10 ms apart (ms). */
 export const pairingTime: DurationMs = 5000;

@@ -1,7 +1,7 @@
-import { isRoutine, shelfOf, type ActivityRow, type ActivityShelf } from '../../../domain/actions/audit/activity';
-import type { EntryOutline } from '../../../domain/actions/audit/activity-filter';
-import { localMs, type LocalMs } from '../../../domain/base/time';
-import { historyLength } from '../../../domain/cluster/model/history-query';
+import { isRoutine, shelfOf, type ActivityRow, type ActivityShelf } from '#domain/actions/audit/activity.ts';
+import type { EntryOutline } from '#domain/actions/audit/activity-filter.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { historyLength } from '#domain/cluster/model/history-query.ts';
 
 /** In MiB of memory, 32 in all. One restart of a large cluster causes thousands of elections. */
 const room: Readonly<Record<ActivityShelf, number>> = {

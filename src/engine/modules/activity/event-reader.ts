@@ -4,13 +4,13 @@ import {
   shelfOf,
   type ActivityRow,
   type ActivityShelf,
-} from '../../../domain/actions/audit/activity';
-import { isSelected, type EntryOutline } from '../../../domain/actions/audit/activity-filter';
-import { keepMapIdentity } from '../../../domain/base/equality';
-import type { HistoryQuery } from '../../../domain/cluster/model/history-query';
-import { Reads } from '../../session/reads';
-import type { ActivityLog } from './activity-log';
-import type { ArchiveShelf } from './event-archive';
+} from '#domain/actions/audit/activity.ts';
+import { isSelected, type EntryOutline } from '#domain/actions/audit/activity-filter.ts';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { Reads } from '#engine/session/reads.ts';
+import type { ActivityLog } from './activity-log.ts';
+import type { ArchiveShelf } from './event-archive.ts';
 
 type Rows = ReadonlyMap<string, ActivityRow>;
 

@@ -1,11 +1,11 @@
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { FailureLedger } from '../../../domain/failures/ledger';
-import type { Observation } from '../../../domain/replies/observation';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
-import { Activity } from './activity';
-import { ClientActivity } from './client-activity';
-import { EventReader } from './event-reader';
-import { TenantActivity } from './tenant-activity';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { FailureLedger } from '#domain/failures/ledger.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { Activity } from './activity.ts';
+import { ClientActivity } from './client-activity.ts';
+import { EventReader } from './event-reader.ts';
+import { TenantActivity } from './tenant-activity.ts';
 
 /** The timeline, and the messages that consumers have given up on. */
 export class ActivityModule implements EngineModule {

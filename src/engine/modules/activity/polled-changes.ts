@@ -1,8 +1,8 @@
-import type { LocalMs } from '../../../domain/base/time';
-import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
-import { forgetStream } from '../../../domain/failures/follow-model';
-import type { FailureLedger } from '../../../domain/failures/ledger';
-import type { ActivityLog } from './activity-log';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { forgetStream } from '#domain/failures/follow-model.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
+import type { ActivityLog } from './activity-log.ts';
 
 /**
  * Lists the streams that were created after `since` or deleted, as far as two models show it. `isHeard`: whether

@@ -1,4 +1,4 @@
-import type { AccountId } from '../../../domain/base/ids';
+import type { AccountId } from '#domain/base/ids.ts';
 
 const generationSize = 2000;
 

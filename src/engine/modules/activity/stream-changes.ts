@@ -1,10 +1,10 @@
-import { betweenServers } from '../../../domain/actions/audit/activity';
-import type { ServerName, StreamKey } from '../../../domain/base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../../domain/base/time';
-import { isUnavailable } from '../../../domain/cluster/incidents/impact';
-import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
-import type { ActivityLog } from './activity-log';
-import type { ActivitySubject } from './activity-subject';
+import { betweenServers } from '#domain/actions/audit/activity.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { isUnavailable } from '#domain/cluster/incidents/impact.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ActivityLog } from './activity-log.ts';
+import type { ActivitySubject } from './activity-subject.ts';
 
 interface KnownStream {
   readonly created: StreamModel['created'];

@@ -1,10 +1,10 @@
-import type { ActivityEvent, ActivityRow } from '../../../domain/actions/audit/activity';
-import { accountOfEntry, type EntryOutline } from '../../../domain/actions/audit/activity-filter';
-import type { AccountId } from '../../../domain/base/ids';
-import { conclaveClientName } from '../../../domain/cluster/model/client-list';
-import { groupedOnce } from '../../../lib/grouped-once';
-import { oncePer } from '../../../lib/once-per';
-import { latestOfEachShelf, type EventAudience } from './event-reader';
+import type { ActivityEvent, ActivityRow } from '#domain/actions/audit/activity.ts';
+import { accountOfEntry, type EntryOutline } from '#domain/actions/audit/activity-filter.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { conclaveClientName } from '#domain/cluster/model/client-list.ts';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import { oncePer } from '#lib/once-per.ts';
+import { latestOfEachShelf, type EventAudience } from './event-reader.ts';
 
 type Rows = ReadonlyMap<string, ActivityRow>;
 

@@ -1,13 +1,13 @@
-import { isBinding, pageHolder } from '../../../domain/actions/maintenance/stop-grant';
-import { serverName } from '../../../domain/base/ids';
-import { assess } from '../../../domain/cluster/diagnosis/assess';
-import { noAssessment, type Assessment } from '../../../domain/cluster/model/assessment';
-import type { EngineModule, ModuleContext } from '../../session/module';
-import { BalancesModule } from '../balances/module';
-import { ComparisonsModule } from '../comparisons/module';
-import { DiagnosisModule } from '../diagnosis/module';
-import { MaintenanceModule } from '../maintenance/module';
-import { VerificationModule } from '../verification/module';
+import { isBinding, pageHolder } from '#domain/actions/maintenance/stop-grant.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { assess } from '#domain/cluster/diagnosis/assess.ts';
+import { noAssessment, type Assessment } from '#domain/cluster/model/assessment.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { ComparisonsModule } from '#engine/modules/comparisons/module.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
+import { VerificationModule } from '#engine/modules/verification/module.ts';
 
 /** Gives each model what the other modules know about routes, damaged replicas, stalled upstreams and the grant to stop a server. */
 export class AssessmentModule implements EngineModule {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { auditEntry, auditLines, type AuditEntry } from '../../../domain/actions/audit/entry';
-import type { Plan } from '../../../domain/actions/commands/command';
-import { domainName, serverName } from '../../../domain/base/ids';
-import { at } from '../../../testing/builders';
-import { memoryAuditStore, type AuditStore } from '../../storage/audit-store';
-import { Audit } from './audit';
+import { auditEntry, auditLines, type AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { Plan } from '#domain/actions/commands/command.ts';
+import { domainName, serverName } from '#domain/base/ids.ts';
+import { at } from '#testing/builders.ts';
+import { memoryAuditStore, type AuditStore } from '#engine/storage/audit-store.ts';
+import { Audit } from './audit.ts';
 
 const plan: Plan = {
   command: { kind: 'metaStepDown', domain: domainName(''), preferred: null },

@@ -1,7 +1,7 @@
-import { auditCutAt, auditIdsToEvict, type AuditEntry } from '../../../domain/actions/audit/entry';
-import type { LocalMs } from '../../../domain/base/time';
-import type { Identity } from '../../../domain/session/access/identity';
-import type { AuditStore } from '../../storage/audit-store';
+import { auditCutAt, auditIdsToEvict, type AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { Identity } from '#domain/session/access/identity.ts';
+import type { AuditStore } from '#engine/storage/audit-store.ts';
 
 export interface AuditDeps {
   readonly store: AuditStore;

@@ -1,7 +1,7 @@
-import { clusterKey } from '../../session/cluster-row';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
-import { Audit } from './audit';
-import { tenantAudit } from './tenant-audit';
+import { clusterKey } from '#engine/session/cluster-row.ts';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { Audit } from './audit.ts';
+import { tenantAudit } from './tenant-audit.ts';
 
 export class AuditModule implements EngineModule {
   readonly log: Audit;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Actor, AuditEntry } from '../../../domain/actions/audit/entry';
-import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
-import { at } from '../../../testing/builders';
-import { tenantAudit } from './tenant-audit';
+import type { Actor, AuditEntry } from '#domain/actions/audit/entry.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { at } from '#testing/builders.ts';
+import { tenantAudit } from './tenant-audit.ts';
 
 const acme = accountId('ACME');
 const service = { user: 'conclave', account: 'SYS' };

@@ -1,7 +1,7 @@
-import type { AuditEntry } from '../../../domain/actions/audit/entry';
-import { auditedSubject, isOperation, natureOf } from '../../../domain/actions/audit/operation';
-import type { AccountId } from '../../../domain/base/ids';
-import { groupedOnce } from '../../../lib/grouped-once';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { auditedSubject, isOperation, natureOf } from '#domain/actions/audit/operation.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import { groupedOnce } from '#lib/grouped-once.ts';
 
 type Entries = ReadonlyMap<string, AuditEntry>;
 

@@ -1,17 +1,17 @@
-import { pollImports } from '../../../collect/polls/imports-poll';
-import { Survey } from '../../../collect/rounds/survey';
-import { consumerKey, consumerName, type AccountId, type ServerName, type StreamKey } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import type { MessageBalance } from '../../../domain/cluster/balance/balance';
-import { BalanceBook } from '../../../domain/cluster/balance/book';
-import type { CopyBalance } from '../../../domain/cluster/balance/copies/copy-balance';
-import type { CopyBook } from '../../../domain/cluster/balance/copies/copy-book';
-import type { WatchedLink } from '../../../domain/cluster/balance/copies/copy-ledger';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { AccountImports } from '../../../domain/cluster/model/upstreams';
-import { atMostOne, noRows } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
-import { UsageModule } from '../usage/module';
+import { pollImports } from '#collect/polls/imports-poll.ts';
+import { Survey } from '#collect/rounds/survey.ts';
+import { consumerKey, consumerName, type AccountId, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
+import { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { CopyBook } from '#domain/cluster/balance/copies/copy-book.ts';
+import type { WatchedLink } from '#domain/cluster/balance/copies/copy-ledger.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { AccountImports } from '#domain/cluster/model/upstreams.ts';
+import { atMostOne, noRows } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
 
 /** Imports change only with a reload or a new JWT (ms). */
 const importsPeriod: DurationMs = 60_000;

@@ -1,15 +1,15 @@
-import { unreadStreams } from '../../../collect/polls/unread-configurations';
-import { consumerKey, consumerName } from '../../../domain/base/ids';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { consumersByKey } from '../../../domain/cluster/model/consumer-index';
-import { consumersOf } from '../../../domain/cluster/model/stream-consumers';
-import { firstStreams } from '../../../domain/cluster/model/stream-order';
-import { ok } from '../../../lib/result';
-import type { OpHandlers } from '../../serving/op-server';
-import type { WatchedTopic } from '../../serving/watch-board';
-import { atMostOne } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
-import { shownBy } from './shown';
+import { unreadStreams } from '#collect/polls/unread-configurations.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersByKey } from '#domain/cluster/model/consumer-index.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import { firstStreams } from '#domain/cluster/model/stream-order.ts';
+import { ok } from '#lib/result.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { shownBy } from './shown.ts';
 
 /** Rows of the stream list that fill a tall screen. */
 const screenful = 70;

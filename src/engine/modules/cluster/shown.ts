@@ -1,8 +1,8 @@
-import type { ShownConsumers, ShownStreams } from '../../../collect/polls/stream-source';
-import { consumerKey, consumerName } from '../../../domain/base/ids';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { consumersOf } from '../../../domain/cluster/model/stream-consumers';
-import type { WatchedTopic } from '../../serving/watch-board';
+import type { ShownConsumers, ShownStreams } from '#collect/polls/stream-source.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
 
 /** What the pages have on screen, by what they watch. */
 export function shownBy(watches: readonly WatchedTopic[], model: ClusterModel): ShownStreams {

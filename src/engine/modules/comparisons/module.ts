@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { anyStream, localTime, server, serverTime } from '../../../contract/arguments/fields';
-import { keepMapIdentity } from '../../../domain/base/equality';
-import type { StreamKey } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import type { Comparisons, DatedComparison } from '../../../domain/cluster/verification/comparison';
-import { Serial } from '../../../lib/serial';
-import type { EngineModule, ModuleContext } from '../../session/module';
-import { withStorageTimeout } from '../../storage/storage-timeout';
+import { anyStream, localTime, server, serverTime } from '#contract/arguments/fields.ts';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { Comparisons, DatedComparison } from '#domain/cluster/verification/comparison.ts';
+import { Serial } from '#lib/serial.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { withStorageTimeout } from '#engine/storage/storage-timeout.ts';
 
 const kind = { name: 'verifications', version: 1 };
 

@@ -1,18 +1,18 @@
-import { requestOwnUser } from '../../../collect/access/own-user';
-import { askServer, type ScreenPollDeps } from '../../../collect/polls/screen-poll';
-import { UserJwtsPoll } from '../../../collect/polls/user-jwts-poll';
-import { Survey, type SurveyDeps } from '../../../collect/rounds/survey';
-import { localMs } from '../../../domain/base/time';
-import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/sources';
-import type { AccountList } from '../../../domain/cluster/model/account-usage';
-import { isResponding } from '../../../domain/cluster/model/presence';
-import { isPublicKey } from '../../../domain/session/access/account-route';
-import { claimsOf, isShortLived } from '../../../domain/session/access/user-keys';
-import { thresholdFor } from '../../../domain/session/installation/thresholds';
-import { calloutSubscribersBody, hasCalloutServiceReply } from '../../../wire/sign-ins';
-import type { ModuleContext } from '../../session/module';
-import { ActivityModule } from '../activity/module';
-import { UsageModule } from '../usage/module';
+import { requestOwnUser } from '#collect/access/own-user.ts';
+import { askServer, type ScreenPollDeps } from '#collect/polls/screen-poll.ts';
+import { UserJwtsPoll } from '#collect/polls/user-jwts-poll.ts';
+import { Survey, type SurveyDeps } from '#collect/rounds/survey.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { AccountSources } from '#domain/cluster/diagnosis/accounts/sources.ts';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { isPublicKey } from '#domain/session/access/account-route.ts';
+import { claimsOf, isShortLived } from '#domain/session/access/user-keys.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { calloutSubscribersBody, hasCalloutServiceReply } from '#wire/sign-ins.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
 
 /** Polls what the rules need to know about accounts and users. None of it passes through the recording. */
 export function createAccountSources(context: ModuleContext): AccountSources {

@@ -1,10 +1,10 @@
-import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import type { ActionName } from '../../../domain/actions/commands/action-name';
-import type { ConsumerKey, StreamKey } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { Damage } from '../../../domain/cluster/losses/compare';
-import type { DamageExplainer } from '../../../domain/cluster/losses/loss-watch';
-import { groupedOnce } from '../../../lib/grouped-once';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { ActionName } from '#domain/actions/commands/action-name.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Damage } from '#domain/cluster/losses/compare.ts';
+import type { DamageExplainer } from '#domain/cluster/losses/loss-watch.ts';
+import { groupedOnce } from '#lib/grouped-once.ts';
 
 /** A replica may report the old state for this long after a request (ms). */
 const reportDelay: DurationMs = 3000;

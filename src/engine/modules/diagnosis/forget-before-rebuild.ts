@@ -1,6 +1,6 @@
-import { keyOfHeld } from '../../../domain/cluster/losses/loss';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { ModelHost } from '../../session/model-host';
+import { keyOfHeld } from '#domain/cluster/losses/loss.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ModelHost } from '#engine/session/model-host.ts';
 
 /**
  * Stops waiting for the servers and streams that a rebuilt cluster does not have. Its streams would otherwise count as

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Observation } from '../../../domain/replies/observation';
-import { aCluster, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { TestTopology } from '../../../testing/topology';
-import { LinkPolls, LinkSurvey } from './link-survey';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aCluster, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { TestTopology } from '#testing/topology.ts';
+import { LinkPolls, LinkSurvey } from './link-survey.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const mesh = new TestTopology().mesh('C1', ['n1', 'n2', 'n3']);

@@ -1,11 +1,11 @@
-import type { Collector } from '../../../collect/collector';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { Surveyed } from '../../../domain/cluster/diagnosis/rule-input';
-import type { ClusterFacts } from '../../../domain/cluster/facts/facts';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { smallClusterSize, topologyPeriod } from '../../../domain/cluster/topology/period';
-import type { TopologyLink, TopologyModel } from '../../../domain/cluster/topology/topology-model';
-import { TopologyView } from '../topology/topology-view';
+import type { Collector } from '#collect/collector.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Surveyed } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { smallClusterSize, topologyPeriod } from '#domain/cluster/topology/period.ts';
+import type { TopologyLink, TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { TopologyView } from '#engine/modules/topology/topology-view.ts';
 
 /** The links as of their latest poll, for the diagnosis rules. */
 export class LinkSurvey {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
-import { serverMs } from '../../../domain/base/time';
-import { emptyInventory } from '../../../domain/cluster/inventory/inventory';
-import type { ReportedStreamConfig } from '../../../domain/replies/jsz';
-import { aCluster, at, clockSkew, live, streamState, type TestCluster } from '../../../testing/builders';
-import { fakeClock } from '../../../testing/fakes/fake-clock';
-import { Replay } from '../../../testing/replay';
-import { disconnected, reporting, threeServers, withOrders } from '../../../testing/replica-states';
-import { worker } from '../../../testing/work-states';
-import { memoryDocumentStore, type ClusterDocuments } from '../../storage/document-store';
-import { LossBook, type LossBookDeps } from './loss-book';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { aCluster, at, clockSkew, live, streamState, type TestCluster } from '#testing/builders.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { Replay } from '#testing/replay.ts';
+import { disconnected, reporting, threeServers, withOrders } from '#testing/replica-states.ts';
+import { worker } from '#testing/work-states.ts';
+import { memoryDocumentStore, type ClusterDocuments } from '#engine/storage/document-store.ts';
+import { LossBook, type LossBookDeps } from './loss-book.ts';
 
 type Config = Partial<ReportedStreamConfig>;
 type State = ReturnType<typeof reporting>;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import { streamsIn, type Inventory } from '../../../domain/cluster/inventory/inventory';
-import { rememberedStream, storeStream } from '../../../domain/cluster/inventory/stored';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { streamsIn, type Inventory } from '#domain/cluster/inventory/inventory.ts';
+import { rememberedStream, storeStream } from '#domain/cluster/inventory/stored.ts';
 import {
   emptyLedger,
   endLosses,
@@ -12,16 +12,16 @@ import {
   withLosses,
   withoutOldEnds,
   type Ledger,
-} from '../../../domain/cluster/losses/ledger';
-import { isHeld, type HeldStream, type Loss } from '../../../domain/cluster/losses/loss';
-import { LossWatch } from '../../../domain/cluster/losses/loss-watch';
-import { restartedHolders } from '../../../domain/cluster/losses/restarts';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { Serial } from '../../../lib/serial';
-import type { ModuleContext } from '../../session/module';
-import type { ClusterDocuments } from '../../storage/document-store';
-import { withStorageTimeout } from '../../storage/storage-timeout';
-import { lossWitness, type LossEvidence } from './loss-witness';
+} from '#domain/cluster/losses/ledger.ts';
+import { isHeld, type HeldStream, type Loss } from '#domain/cluster/losses/loss.ts';
+import { LossWatch } from '#domain/cluster/losses/loss-watch.ts';
+import { restartedHolders } from '#domain/cluster/losses/restarts.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { Serial } from '#lib/serial.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import { withStorageTimeout } from '#engine/storage/storage-timeout.ts';
+import { lossWitness, type LossEvidence } from './loss-witness.ts';
 
 export interface LossBookDeps extends Pick<ModuleContext, 'clock' | 'documents' | 'onError'> {
   /**

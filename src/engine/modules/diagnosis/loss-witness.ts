@@ -1,14 +1,14 @@
-import { groupOf, maxEntries, type ActivityRow } from '../../../domain/actions/audit/activity';
-import type { AccountId, StreamKey } from '../../../domain/base/ids';
-import type { LocalMs } from '../../../domain/base/time';
-import type { BalanceBook } from '../../../domain/cluster/balance/book';
-import type { ClusterFacts } from '../../../domain/cluster/facts/facts';
-import { keyOfHeld, type HeldStream } from '../../../domain/cluster/losses/loss';
-import type { LossWitness } from '../../../domain/cluster/losses/loss-watch';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { isLongLived } from '../../../domain/cluster/model/consumer-plan';
-import { deploymentServers } from '../../../domain/cluster/model/deployment-name';
-import { explainingRequests } from './explaining-requests';
+import { groupOf, maxEntries, type ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import { keyOfHeld, type HeldStream } from '#domain/cluster/losses/loss.ts';
+import type { LossWitness } from '#domain/cluster/losses/loss-watch.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLongLived } from '#domain/cluster/model/consumer-plan.ts';
+import { deploymentServers } from '#domain/cluster/model/deployment-name.ts';
+import { explainingRequests } from './explaining-requests.ts';
 
 export interface LossEvidence {
   readonly activity: ReadonlyMap<string, ActivityRow>;

@@ -1,6 +1,6 @@
-import { keepIdentity } from '../../../domain/base/equality';
-import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
+import { keepIdentity } from '#domain/base/equality.ts';
+import { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
 import {
   countProblems,
   type CloseLossRequest,
@@ -11,24 +11,24 @@ import {
   type RecognitionRequest,
   type TriageRequest,
   type WithdrawIntentRequest,
-} from '../../../domain/cluster/diagnosis/incident';
-import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
-import { canBeIntended, intentId, intentsCovering } from '../../../domain/cluster/diagnosis/intent';
-import { justFull } from '../../../domain/cluster/diagnosis/just-full';
-import { withOutageTimes } from '../../../domain/cluster/diagnosis/outage-times';
-import { isOver, mutedServersOf } from '../../../domain/cluster/diagnosis/planned-stop';
-import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
-import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
-import { createRules } from '../../../domain/cluster/diagnosis/rules';
-import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';
-import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
-import { extentOf, withTriage } from '../../../domain/cluster/diagnosis/triage';
-import { incidentsOf } from '../../../domain/cluster/incidents/log';
-import { lossFindingId, type Loss } from '../../../domain/cluster/losses/loss';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { levelOf } from '../../../domain/session/access/levels';
-import { ok } from '../../../lib/result';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
+} from '#domain/cluster/diagnosis/incident.ts';
+import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import { canBeIntended, intentId, intentsCovering } from '#domain/cluster/diagnosis/intent.ts';
+import { justFull } from '#domain/cluster/diagnosis/just-full.ts';
+import { withOutageTimes } from '#domain/cluster/diagnosis/outage-times.ts';
+import { isOver, mutedServersOf } from '#domain/cluster/diagnosis/planned-stop.ts';
+import type { ReadinessInput } from '#domain/cluster/diagnosis/report/readiness.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { createRules } from '#domain/cluster/diagnosis/rules.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { createTenantRules } from '#domain/cluster/diagnosis/tenant-rules.ts';
+import { extentOf, withTriage } from '#domain/cluster/diagnosis/triage.ts';
+import { incidentsOf } from '#domain/cluster/incidents/log.ts';
+import { lossFindingId, type Loss } from '#domain/cluster/losses/loss.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { levelOf } from '#domain/session/access/levels.ts';
+import { ok } from '#lib/result.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
 import {
   editorOf,
   isFramedTenant,
@@ -37,20 +37,20 @@ import {
   type TenantContext,
   type TopicReaders,
   type TopicSource,
-} from '../../session/module';
-import type { StorageUser } from '../../storage/cluster-storage';
-import type { ClusterDocuments } from '../../storage/document-store';
-import { ActivityModule } from '../activity/module';
-import { BalancesModule } from '../balances/module';
-import { ExpectedModule } from '../expected/module';
-import { IncidentRecordsModule } from '../incident-records/module';
-import { forgetBeforeRebuild } from './forget-before-rebuild';
-import { LossBook } from './loss-book';
-import { anonymousAttempts, readinessTopic } from './readiness-topic';
-import { RememberedServers } from './remembered-servers';
-import { ruleSourcesReader, type RuleSourcesReader } from './rule-sources';
-import { TenantDiagnosis } from './tenant-diagnosis';
-import { TriageBook } from './triage-book';
+} from '#engine/session/module.ts';
+import type { StorageUser } from '#engine/storage/cluster-storage.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { ExpectedModule } from '#engine/modules/expected/module.ts';
+import { IncidentRecordsModule } from '#engine/modules/incident-records/module.ts';
+import { forgetBeforeRebuild } from './forget-before-rebuild.ts';
+import { LossBook } from './loss-book.ts';
+import { anonymousAttempts, readinessTopic } from './readiness-topic.ts';
+import { RememberedServers } from './remembered-servers.ts';
+import { ruleSourcesReader, type RuleSourcesReader } from './rule-sources.ts';
+import { TenantDiagnosis } from './tenant-diagnosis.ts';
+import { TriageBook } from './triage-book.ts';
 
 /** Runs the rules on each model, and groups their findings into incidents. */
 export class DiagnosisModule implements EngineModule, StorageUser {

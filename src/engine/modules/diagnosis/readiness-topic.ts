@@ -1,21 +1,13 @@
-import { Survey } from '../../../collect/rounds/survey';
-import type { DurationMs } from '../../../domain/base/time';
-import {
-  anonymousListeners,
-  hasOtherSignIn,
-  type AnonymousAttempt,
-} from '../../../domain/cluster/diagnosis/report/flaws';
-import {
-  assessReadiness,
-  type Readiness,
-  type ReadinessInput,
-} from '../../../domain/cluster/diagnosis/report/readiness';
-import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
-import { anonymousCheckClientName } from '../../../domain/cluster/model/client-list';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { levelOf } from '../../../domain/session/access/levels';
-import { atMostOne, type TopicRows } from '../../session/engine-view';
-import { isFramedTenant, type ModuleContext } from '../../session/module';
+import { Survey } from '#collect/rounds/survey.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { anonymousListeners, hasOtherSignIn, type AnonymousAttempt } from '#domain/cluster/diagnosis/report/flaws.ts';
+import { assessReadiness, type Readiness, type ReadinessInput } from '#domain/cluster/diagnosis/report/readiness.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { anonymousCheckClientName } from '#domain/cluster/model/client-list.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { levelOf } from '#domain/session/access/levels.ts';
+import { atMostOne, type TopicRows } from '#engine/session/engine-view.ts';
+import { isFramedTenant, type ModuleContext } from '#engine/session/module.ts';
 
 /** The slow rules run less often than this anyway (ms). */
 const period: DurationMs = 2000;

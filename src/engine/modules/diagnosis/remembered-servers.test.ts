@@ -1,12 +1,12 @@
 import { setImmediate as settle } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
-import { domainName, serverId, serverName } from '../../../domain/base/ids';
-import { localMs } from '../../../domain/base/time';
-import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';
-import { readTriage, type TriageList } from '../../../domain/cluster/diagnosis/triage';
-import type { ClusterModel, Presence, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { memoryDocumentStore, type ClusterDocuments } from '../../storage/document-store';
-import { RememberedServers } from './remembered-servers';
+import { domainName, serverId, serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { readTriage, type TriageList } from '#domain/cluster/diagnosis/triage.ts';
+import type { ClusterModel, Presence, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { memoryDocumentStore, type ClusterDocuments } from '#engine/storage/document-store.ts';
+import { RememberedServers } from './remembered-servers.ts';
 
 const core = serverName('core');
 const gone: Presence = { kind: 'silent', since: localMs(0), announced: 'shutdown' };

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import { serverName, type ServerName } from '../../../domain/base/ids';
-import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';
-import type { TriageList } from '../../../domain/cluster/diagnosis/triage';
-import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { isInService, isNotResponding } from '../../../domain/cluster/model/presence';
-import { Serial } from '../../../lib/serial';
-import type { ModelHost } from '../../session/model-host';
-import type { ModuleContext } from '../../session/module';
-import type { ClusterDocuments } from '../../storage/document-store';
-import type { TriageBook } from './triage-book';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import type { TriageList } from '#domain/cluster/diagnosis/triage.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { Serial } from '#lib/serial.ts';
+import type { ModelHost } from '#engine/session/model-host.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import type { TriageBook } from './triage-book.ts';
 
 export interface RememberedServersDeps extends Pick<ModuleContext, 'documents' | 'onError'> {
   readonly host: Pick<ModelHost, 'expectServers' | 'forgetServer'>;

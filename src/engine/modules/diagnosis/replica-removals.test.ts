@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import type { AuditEntry } from '../../../domain/actions/audit/entry';
-import { conclaveClientName } from '../../../domain/cluster/model/client-list';
-import { replicaRemovals } from './replica-removals';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import { conclaveClientName } from '#domain/cluster/model/client-list.ts';
+import { replicaRemovals } from './replica-removals.ts';
 
 const updated = (to: string, client: object) => ({
   kind: 'streamChanged',

@@ -1,9 +1,9 @@
-import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import type { AuditEntry } from '../../../domain/actions/audit/entry';
-import type { StreamKey } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import type { ReplicaRemoval } from '../../../domain/cluster/diagnosis/rule-input';
-import { conclaveClientName } from '../../../domain/cluster/model/client-list';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { AuditEntry } from '#domain/actions/audit/entry.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ReplicaRemoval } from '#domain/cluster/diagnosis/rule-input.ts';
+import { conclaveClientName } from '#domain/cluster/model/client-list.ts';
 
 /** A change of peers shows in the polls only when it has ended, which can be this long after Conclave's request (ms). */
 const ownChangeLasts: DurationMs = 3_600_000;

@@ -1,19 +1,19 @@
-import { varzPoll } from '../../../collect/polls/varz-poll';
-import { Survey } from '../../../collect/rounds/survey';
-import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { ModuleContext } from '../../session/module';
-import { ActivityModule } from '../activity/module';
-import { AuditModule } from '../audit/module';
-import { BalancesModule } from '../balances/module';
-import { EchoModule } from '../echo/module';
-import { HandoversModule } from '../handovers/module';
-import { TrendsModule } from '../trends/module';
-import { UsageModule } from '../usage/module';
-import { ComparisonsModule } from '../comparisons/module';
-import { createAccountSources } from './account-sources';
-import { LinkPolls, LinkSurvey } from './link-survey';
-import { replicaRemovals } from './replica-removals';
+import { varzPoll } from '#collect/polls/varz-poll.ts';
+import { Survey } from '#collect/rounds/survey.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { AuditModule } from '#engine/modules/audit/module.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { EchoModule } from '#engine/modules/echo/module.ts';
+import { HandoversModule } from '#engine/modules/handovers/module.ts';
+import { TrendsModule } from '#engine/modules/trends/module.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
+import { ComparisonsModule } from '#engine/modules/comparisons/module.ts';
+import { createAccountSources } from './account-sources.ts';
+import { LinkPolls, LinkSurvey } from './link-survey.ts';
+import { replicaRemovals } from './replica-removals.ts';
 
 /** Called for every model, so anything costly has to be a function. */
 export type RuleSourcesReader = (model: ClusterModel) => Omit<RuleSources, 'deviations' | 'losses' | 'unrecognised'>;

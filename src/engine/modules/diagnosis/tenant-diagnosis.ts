@@ -1,21 +1,21 @@
-import { keepIdentity } from '../../../domain/base/equality';
-import { consumerPlace, streamPlace, type AccountId } from '../../../domain/base/ids';
-import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/sources';
-import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
-import { countProblems, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
-import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
-import { justFull } from '../../../domain/cluster/diagnosis/just-full';
-import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
-import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
-import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
-import { withOutageTimes } from '../../../domain/cluster/diagnosis/outage-times';
-import { incidentsOf } from '../../../domain/cluster/incidents/log';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { groupedOnce } from '../../../lib/grouped-once';
-import type { TenantContext, TopicReaders } from '../../session/module';
-import { IncidentRecords } from '../incident-records/module';
-import type { DiagnosisModule } from './module';
-import { readinessTopic } from './readiness-topic';
+import { keepIdentity } from '#domain/base/equality.ts';
+import { consumerPlace, streamPlace, type AccountId } from '#domain/base/ids.ts';
+import type { AccountSources } from '#domain/cluster/diagnosis/accounts/sources.ts';
+import { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import { countProblems, type ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import { justFull } from '#domain/cluster/diagnosis/just-full.ts';
+import type { ReadinessInput } from '#domain/cluster/diagnosis/report/readiness.ts';
+import type { FailureAdvisory, RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { createTenantRules } from '#domain/cluster/diagnosis/tenant-rules.ts';
+import { withOutageTimes } from '#domain/cluster/diagnosis/outage-times.ts';
+import { incidentsOf } from '#domain/cluster/incidents/log.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import type { TenantContext, TopicReaders } from '#engine/session/module.ts';
+import { IncidentRecords } from '#engine/modules/incident-records/module.ts';
+import type { DiagnosisModule } from './module.ts';
+import { readinessTopic } from './readiness-topic.ts';
 
 const failuresIn = groupedOnce(
   (all: readonly FailureAdvisory[]) => all,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { localMs, type DurationMs } from '../../../domain/base/time';
-import { FakeLinkClock } from '../../../testing/fakes/fake-link';
-import { TriageBook } from './triage-book';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { FakeLinkClock } from '#testing/fakes/fake-link.ts';
+import { TriageBook } from './triage-book.ts';
 
 /** Whether a mute is reported as stored on a disk that takes this long to write. */
 async function isStoredAfter(writeTime: DurationMs): Promise<boolean> {

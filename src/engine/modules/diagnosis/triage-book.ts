@@ -1,13 +1,13 @@
-import { keepMapIdentity } from '../../../domain/base/equality';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { Triage } from '../../../domain/cluster/diagnosis/incident';
-import type { Incidents } from '../../../domain/cluster/diagnosis/incident-board';
-import type { Intents } from '../../../domain/cluster/diagnosis/intent';
-import { pruneTriage, readTriage, type TriageList } from '../../../domain/cluster/diagnosis/triage';
-import { Serial } from '../../../lib/serial';
-import { withTimeout } from '../../../lib/waiting';
-import type { ModuleContext } from '../../session/module';
-import type { ClusterDocuments } from '../../storage/document-store';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Triage } from '#domain/cluster/diagnosis/incident.ts';
+import type { Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import type { Intents } from '#domain/cluster/diagnosis/intent.ts';
+import { pruneTriage, readTriage, type TriageList } from '#domain/cluster/diagnosis/triage.ts';
+import { Serial } from '#lib/serial.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
 
 type TriageBookDeps = Pick<ModuleContext, 'clock' | 'documents' | 'onError'>;
 

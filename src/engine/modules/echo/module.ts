@@ -1,15 +1,15 @@
-import { keepIdentity, keepMapIdentity } from '../../../domain/base/equality';
-import type { AccountId, StreamKey } from '../../../domain/base/ids';
-import { localMs, type LocalMs } from '../../../domain/base/time';
-import { roomInAccount, roomInStream, storesEcho, type ApiEcho } from '../../../domain/cluster/model/api-echo';
-import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
-import { shortestPeriods } from '../../../domain/replies/observation';
-import { oncePer } from '../../../lib/once-per';
-import { ok } from '../../../lib/result';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
-import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
-import { UsageModule } from '../usage/module';
-import { RepeatedReads } from './repeated-reads';
+import { keepIdentity, keepMapIdentity } from '#domain/base/equality.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { roomInAccount, roomInStream, storesEcho, type ApiEcho } from '#domain/cluster/model/api-echo.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { shortestPeriods } from '#domain/replies/observation.ts';
+import { oncePer } from '#lib/once-per.ts';
+import { ok } from '#lib/result.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '#engine/session/module.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
+import { RepeatedReads } from './repeated-reads.ts';
 
 const storingIn = oncePer((streams: ClusterModel['streams']) =>
   [...streams.values()].filter(({ config }) => storesEcho(config)),

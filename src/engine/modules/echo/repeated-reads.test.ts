@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { EchoGuard } from '../../../collect/api/echo-guard';
-import { accountId } from '../../../domain/base/ids';
-import { fakeClock } from '../../../testing/fakes/fake-clock';
-import { RepeatedReads } from './repeated-reads';
+import { EchoGuard } from '#collect/api/echo-guard.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { RepeatedReads } from './repeated-reads.ts';
 
 it('holds back only what a page repeats in such an account, and not past an action', async () => {
   const clock = fakeClock();

@@ -1,10 +1,10 @@
-import type { EchoGuard } from '../../../collect/api/echo-guard';
-import type { Clock } from '../../../domain/base/clock';
-import { accountId, accountInKey, type AccountId } from '../../../domain/base/ids';
-import { isRecord } from '../../../lib/is-record';
-import { plainJson } from '../../../lib/plain-json';
-import { sleep } from '../../../lib/waiting';
-import type { OpCall } from '../../serving/op-server';
+import type { EchoGuard } from '#collect/api/echo-guard.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { accountId, accountInKey, type AccountId } from '#domain/base/ids.ts';
+import { isRecord } from '#lib/is-record.ts';
+import { plainJson } from '#lib/plain-json.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { OpCall } from '#engine/serving/op-server.ts';
 
 /** What the client library sends is not metered. Listing objects takes a consumer, whose life leaves about this much. */
 const leastBytes = 8192;

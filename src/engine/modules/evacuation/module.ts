@@ -1,13 +1,13 @@
-import { personOf, type EvacuationRequest, type EvacuationRun } from '../../../domain/actions/evacuation/evacuation';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { RunStatus } from '../../../domain/runs/run';
-import { ok } from '../../../lib/result';
-import type { OpHandlers } from '../../serving/op-server';
-import { atMostOne } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
-import { ActionsModule } from '../actions/module';
-import { ActivityModule } from '../activity/module';
-import { RunsModule } from '../runs/module';
+import { personOf, type EvacuationRequest, type EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { RunStatus } from '#domain/runs/run.ts';
+import { ok } from '#lib/result.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
 
 export class EvacuationModule implements EngineModule {
   /** Left unfinished when the service last stopped. Nothing drives it. */

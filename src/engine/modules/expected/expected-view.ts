@@ -1,26 +1,26 @@
-import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import { checkList } from '../../../domain/actions/expected/check';
-import { listDocument, readList, restoreTraces, tracesDocument } from '../../../domain/actions/expected/documents';
-import { editList, type EditRefusal, type ListEdit } from '../../../domain/actions/expected/edit';
-import type { ExpectedList } from '../../../domain/actions/expected/expected-list';
-import { unreadStreams } from '../../../domain/actions/expected/knowledge';
+import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import { checkList } from '#domain/actions/expected/check.ts';
+import { listDocument, readList, restoreTraces, tracesDocument } from '#domain/actions/expected/documents.ts';
+import { editList, type EditRefusal, type ListEdit } from '#domain/actions/expected/edit.ts';
+import type { ExpectedList } from '#domain/actions/expected/expected-list.ts';
+import { unreadStreams } from '#domain/actions/expected/knowledge.ts';
 import {
   deviationsOf,
   expectedAssets,
   type ExpectedAsset,
   type ExpectedStatus,
-} from '../../../domain/actions/expected/rows';
-import type { Clock } from '../../../domain/base/clock';
-import { keepIdentity } from '../../../domain/base/equality';
-import { streamPlace, type AccountId } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { Deviation } from '../../../domain/cluster/diagnosis/expected/deviation';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { randomId } from '../../../lib/random-id';
-import { Serial } from '../../../lib/serial';
-import type { ModuleContext } from '../../session/module';
-import type { ClusterDocuments } from '../../storage/document-store';
-import { listKind, revisionKind, tracesKind } from './expected-kinds';
+} from '#domain/actions/expected/rows.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { keepIdentity } from '#domain/base/equality.ts';
+import { streamPlace, type AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Deviation } from '#domain/cluster/diagnosis/expected/deviation.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { randomId } from '#lib/random-id.ts';
+import { Serial } from '#lib/serial.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import { listKind, revisionKind, tracesKind } from './expected-kinds.ts';
 
 /** In ms. */
 const revisionPeriod: DurationMs = 10_000;

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../../scripts/cluster/cluster.ts';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
-import { newestLine } from '../../../../scripts/nats-server/lines.ts';
-import { createCommands } from '../../../commands/create-commands';
-import type { Command } from '../../../domain/actions/commands/command';
-import { createConsumerAgain, createStreamAgain } from '../../../domain/actions/expected/create-again';
-import type { ExpectedAsset } from '../../../domain/actions/expected/rows';
-import { askApp, createStream } from '../../../testing/account-api';
-import { operate } from '../../../testing/engine/operate';
-import { watchFindings } from '../../../testing/findings/prove';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { createConsumerAgain, createStreamAgain } from '#domain/actions/expected/create-again.ts';
+import type { ExpectedAsset } from '#domain/actions/expected/rows.ts';
+import { askApp, createStream } from '#testing/account-api.ts';
+import { operate } from '#testing/engine/operate.ts';
+import { watchFindings } from '#testing/findings/prove.ts';
 
 const streams = [
   {

@@ -1,16 +1,16 @@
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { ok } from '../../../lib/result';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
-import { atMostOne, noRows } from '../../session/engine-view';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { ok } from '#lib/result.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import { atMostOne, noRows } from '#engine/session/engine-view.ts';
 import {
   editorOf,
   isFramedTenant,
   type EngineModule,
   type ModuleContext,
   type TopicReaders,
-} from '../../session/module';
-import { ActivityModule } from '../activity/module';
-import { ExpectedView } from './expected-view';
+} from '#engine/session/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { ExpectedView } from './expected-view.ts';
 
 export class ExpectedModule implements EngineModule {
   readonly list: ExpectedView;

@@ -1,13 +1,13 @@
-import { add, compare, max, subtract, type Count } from '../../../domain/base/count';
-import type { AccountId, StreamKey } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
-import { keepsAdvisories, type AdvisoryCursor } from '../../../domain/failures/advisory-streams';
-import { maxClockSkew } from '../../../domain/failures/follow-model';
-import { maxFailedMessages } from '../../../domain/failures/retention';
-import type { SequenceRange } from '../../../domain/messages/reading/messages';
-import { oncePer } from '../../../lib/once-per';
-import type { ModuleContext } from '../../session/module';
+import { add, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { keepsAdvisories, type AdvisoryCursor } from '#domain/failures/advisory-streams.ts';
+import { maxClockSkew } from '#domain/failures/follow-model.ts';
+import { maxFailedMessages } from '#domain/failures/retention.ts';
+import type { SequenceRange } from '#domain/messages/reading/messages.ts';
+import { oncePer } from '#lib/once-per.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
 
 const retryPause: DurationMs = 60_000;
 

@@ -1,12 +1,12 @@
-import type { FailureHost } from '../../../commands/deps';
-import { allOpenConnections } from '../../../domain/cluster/model/client-list';
-import { phaseOfRun } from '../../../domain/runs/run';
-import type { ModuleContext } from '../../session/module';
-import { ActivityModule } from '../activity/module';
-import { BalancesModule } from '../balances/module';
-import { RunsModule } from '../runs/module';
-import { maxActiveRuns } from '../steps/module';
-import { UsageModule } from '../usage/module';
+import type { FailureHost } from '#commands/deps.ts';
+import { allOpenConnections } from '#domain/cluster/model/client-list.ts';
+import { phaseOfRun } from '#domain/runs/run.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { maxActiveRuns } from '#engine/modules/steps/module.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
 
 /** What the commands need from the session's other modules to work on failed messages. */
 export function failureHost({ modules, onChange, onError }: ModuleContext, isRestored: () => boolean): FailureHost {

@@ -1,16 +1,16 @@
 import { beforeAll, expect, it } from 'vitest';
-import { waitFor } from '../../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { createCommands } from '../../../commands/create-commands';
-import type { OpName, Ops } from '../../../contract/contract';
-import { consumerKey, consumerName } from '../../../domain/base/ids';
-import { localMs } from '../../../domain/base/time';
-import type { FailureFilter, FailureQuery } from '../../../domain/failures/listing';
-import { failureQuery, startEchoWorker } from '../../../testing/engine/failing';
-import type { TestPage } from '../../../testing/engine/test-page';
-import { appStream, writingWorld } from '../../../testing/engine/writing-world';
-import { valueOf } from '../../../testing/nats-home';
-import { retryingPublishOptions } from '../../../testing/new-stream';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import type { OpName, Ops } from '#contract/contract.ts';
+import { consumerKey, consumerName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { FailureFilter, FailureQuery } from '#domain/failures/listing.ts';
+import { failureQuery, startEchoWorker } from '#testing/engine/failing.ts';
+import type { TestPage } from '#testing/engine/test-page.ts';
+import { appStream, writingWorld } from '#testing/engine/writing-world.ts';
+import { valueOf } from '#testing/nats-home.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
 
 const limits = { maxAge: 3600e9, maxBytes: 1024 * 1024 };
 

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { anyStream } from '../../../contract/arguments/fields';
-import type { StreamKey } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import { Serial } from '../../../lib/serial';
-import type { ModuleContext } from '../../session/module';
-import { withStorageTimeout } from '../../storage/storage-timeout';
+import { anyStream } from '#contract/arguments/fields.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { Serial } from '#lib/serial.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { withStorageTimeout } from '#engine/storage/storage-timeout.ts';
 
 const kind = { name: 'kept-failures', version: 1 };
 const stored = v.fallback(v.array(anyStream), []);

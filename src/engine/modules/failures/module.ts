@@ -1,12 +1,12 @@
-import type { Commands } from '../../../commands/create-commands';
-import type { QueryingPage } from '../../../domain/account/querying-page';
-import { accountInKey, consumerPlace, type StreamKey } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { isSettled } from '../../../domain/cluster/model/failure-state';
-import { followModel } from '../../../domain/failures/follow-model';
-import type { KeepOutcome } from '../../../domain/failures/keep-stream';
-import type { FailureLedger } from '../../../domain/failures/ledger';
+import type { Commands } from '#commands/create-commands.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { accountInKey, consumerPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isSettled } from '#domain/cluster/model/failure-state.ts';
+import { followModel } from '#domain/failures/follow-model.ts';
+import type { KeepOutcome } from '#domain/failures/keep-stream.ts';
+import type { FailureLedger } from '#domain/failures/ledger.ts';
 import {
   allFailures,
   candidatesOf,
@@ -18,21 +18,21 @@ import {
   type FailureFilter,
   type FailureListing,
   type FailureQuery,
-} from '../../../domain/failures/listing';
-import type { ResendRequest } from '../../../domain/failures/resend';
-import { isFailure, type TrackedMessage } from '../../../domain/failures/tracked-message';
-import type { OpError } from '../../../domain/session/access/errors';
-import { ok, type Result } from '../../../lib/result';
-import { sleep } from '../../../lib/waiting';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
-import { editorOf, type EngineModule, type ModuleContext } from '../../session/module';
-import { ActionsModule } from '../actions/module';
-import type { ClientActivity } from '../activity/client-activity';
-import { ActivityModule } from '../activity/module';
-import { RunsModule } from '../runs/module';
-import { AdvisoryStreams } from './advisory-streams';
-import { failureHost } from './failure-host';
-import { KeptStreams } from './kept-streams';
+} from '#domain/failures/listing.ts';
+import type { ResendRequest } from '#domain/failures/resend.ts';
+import { isFailure, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import { editorOf, type EngineModule, type ModuleContext } from '#engine/session/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
+import type { ClientActivity } from '#engine/modules/activity/client-activity.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { AdvisoryStreams } from './advisory-streams.ts';
+import { failureHost } from './failure-host.ts';
+import { KeptStreams } from './kept-streams.ts';
 
 type Desk = ReturnType<Commands['openFailureDesk']>;
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName } from '../../../domain/base/ids';
-import { emptyFacts } from '../../../domain/cluster/facts/facts';
-import type { HistoryQuery } from '../../../domain/cluster/model/history-query';
-import { aConsumer, aFinding } from '../../../testing/incidents';
-import { keyOf } from '../../../testing/trends';
-import type { TopicSource } from '../../session/module';
-import { FindingRecordsModule } from './module';
+import { accountId, consumerKey, consumerName } from '#domain/base/ids.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { aConsumer, aFinding } from '#testing/incidents.ts';
+import { keyOf } from '#testing/trends.ts';
+import type { TopicSource } from '#engine/session/module.ts';
+import { FindingRecordsModule } from './module.ts';
 
 it('gives a tenant its own part of a finding, and none of the provider’s findings about it', () => {
   const own = aConsumer('S', 'worker');

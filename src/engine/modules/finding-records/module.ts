@@ -1,14 +1,14 @@
-import { keepMapIdentity } from '../../../domain/base/equality';
-import { accountCodes } from '../../../domain/cluster/diagnosis/accounts/codes';
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import { FindingLog, type FindingSpell } from '../../../domain/cluster/diagnosis/finding-log';
-import { accountOfSubject, findingRecords, type FindingRecord } from '../../../domain/cluster/diagnosis/finding-record';
-import { replicaCodes } from '../../../domain/cluster/diagnosis/replicas/codes';
-import { workCodes } from '../../../domain/cluster/diagnosis/work/codes';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
-import { Reads } from '../../session/reads';
-import { DiagnosisModule } from '../diagnosis/module';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import { accountCodes } from '#domain/cluster/diagnosis/accounts/codes.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { FindingLog, type FindingSpell } from '#domain/cluster/diagnosis/finding-log.ts';
+import { accountOfSubject, findingRecords, type FindingRecord } from '#domain/cluster/diagnosis/finding-record.ts';
+import { replicaCodes } from '#domain/cluster/diagnosis/replicas/codes.ts';
+import { workCodes } from '#domain/cluster/diagnosis/work/codes.ts';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { Reads } from '#engine/session/reads.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 
 /** What a tenant's own rules can find about its streams, consumers and limits. */
 const tenantCodes: ReadonlySet<FindingCode> = new Set([

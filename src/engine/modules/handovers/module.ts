@@ -1,9 +1,9 @@
-import type { StreamKey } from '../../../domain/base/ids';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { currentLeg } from '../../../domain/handovers/course';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
-import { noRows } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { currentLeg } from '#domain/handovers/course.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import { noRows } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 
 /** Conversions and failovers outlast any page, so the service brings their code, and a page's engine has none of it. */
 export class HandoversModule implements EngineModule {

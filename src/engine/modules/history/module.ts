@@ -1,19 +1,19 @@
-import type { StreamKey } from '../../../domain/base/ids';
-import type { LocalMs } from '../../../domain/base/time';
-import type { FindingLog } from '../../../domain/cluster/diagnosis/finding-log';
-import type { AdvisoryCursor } from '../../../domain/failures/advisory-streams';
-import type { ListeningRecord } from '../../../domain/failures/listening';
-import type { EngineModule, ModuleContext } from '../../session/module';
-import { ActivityModule } from '../activity/module';
-import { EvacuationModule } from '../evacuation/module';
-import { FailuresModule } from '../failures/module';
-import { FindingRecordsModule } from '../finding-records/module';
-import { IncidentRecordsModule, type IncidentRecords } from '../incident-records/module';
-import { LagModule } from '../lag/module';
-import { LeadershipsModule } from '../leaderships/module';
-import { MaintenanceModule } from '../maintenance/module';
-import { RunsModule } from '../runs/module';
-import { TrendsModule } from '../trends/module';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { FindingLog } from '#domain/cluster/diagnosis/finding-log.ts';
+import type { AdvisoryCursor } from '#domain/failures/advisory-streams.ts';
+import type { ListeningRecord } from '#domain/failures/listening.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { EvacuationModule } from '#engine/modules/evacuation/module.ts';
+import { FailuresModule } from '#engine/modules/failures/module.ts';
+import { FindingRecordsModule } from '#engine/modules/finding-records/module.ts';
+import { IncidentRecordsModule, type IncidentRecords } from '#engine/modules/incident-records/module.ts';
+import { LagModule } from '#engine/modules/lag/module.ts';
+import { LeadershipsModule } from '#engine/modules/leaderships/module.ts';
+import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { TrendsModule } from '#engine/modules/trends/module.ts';
 
 /** What the service keeps of a session across restarts. */
 export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'failures'> {

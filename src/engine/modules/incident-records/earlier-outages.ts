@@ -1,10 +1,10 @@
-import { accountOfEntry, type EntryOutline } from '../../../domain/actions/audit/activity-filter';
-import type { AccountId, StreamKey } from '../../../domain/base/ids';
-import { localMs, type LocalMs } from '../../../domain/base/time';
-import type { AffectedStream, IncidentRecord } from '../../../domain/cluster/incidents/incident';
-import { affectedStreamsOf, maxIncidents, maxNamedStreams } from '../../../domain/cluster/incidents/log';
-import { streamOfPart } from '../../../domain/cluster/model/cluster-part';
-import type { ActivityLog } from '../activity/activity-log';
+import { accountOfEntry, type EntryOutline } from '#domain/actions/audit/activity-filter.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import type { AffectedStream, IncidentRecord } from '#domain/cluster/incidents/incident.ts';
+import { affectedStreamsOf, maxIncidents, maxNamedStreams } from '#domain/cluster/incidents/log.ts';
+import { streamOfPart } from '#domain/cluster/model/cluster-part.ts';
+import type { ActivityLog } from '#engine/modules/activity/activity-log.ts';
 
 /**
  * An account's outages up to a time, from the entries about its streams. The cluster's records would not do: their

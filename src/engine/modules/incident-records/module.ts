@@ -1,14 +1,14 @@
-import type { IncidentRecord } from '../../../domain/cluster/incidents/incident';
-import { advanceIncidents, emptyIncidentLog, incidentsOf } from '../../../domain/cluster/incidents/log';
-import { selectIncident } from '../../../domain/cluster/incidents/select';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { HistoryQuery } from '../../../domain/cluster/model/history-query';
-import { oncePer } from '../../../lib/once-per';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
-import { Reads } from '../../session/reads';
-import type { EventArchive } from '../activity/event-archive';
-import { ActivityModule } from '../activity/module';
-import { earlierOutages } from './earlier-outages';
+import type { IncidentRecord } from '#domain/cluster/incidents/incident.ts';
+import { advanceIncidents, emptyIncidentLog, incidentsOf } from '#domain/cluster/incidents/log.ts';
+import { selectIncident } from '#domain/cluster/incidents/select.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { oncePer } from '#lib/once-per.ts';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { Reads } from '#engine/session/reads.ts';
+import type { EventArchive } from '#engine/modules/activity/event-archive.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { earlierOutages } from './earlier-outages.ts';
 
 const none: readonly IncidentRecord[] = [];
 

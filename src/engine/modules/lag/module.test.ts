@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { StreamKey } from '../../../domain/base/ids';
-import { aCluster, peerRow, type TestCluster } from '../../../testing/builders';
-import { pairsOf } from '../../../testing/lag';
-import { Replay } from '../../../testing/replay';
-import { LagView } from './module';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { aCluster, peerRow, type TestCluster } from '#testing/builders.ts';
+import { pairsOf } from '#testing/lag.ts';
+import { Replay } from '#testing/replay.ts';
+import { LagView } from './module.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 

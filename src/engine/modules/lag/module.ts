@@ -1,13 +1,13 @@
-import { keepIdentity } from '../../../domain/base/equality';
-import type { ServerName, StreamKey } from '../../../domain/base/ids';
-import { lagBoard, messageLagOf } from '../../../domain/cluster/lag/board';
-import { LagHistory } from '../../../domain/cluster/lag/history';
-import type { LagBoard, LagRow, LagSeries } from '../../../domain/cluster/lag/lag-model';
-import { readSeries, seriesVersion } from '../../../domain/cluster/lag/read';
-import { lagByServer, type ServerLag } from '../../../domain/cluster/lag/server-lag';
-import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
-import { atMostOne } from '../../session/engine-view';
-import type { EngineModule, TopicReaders, TopicSource } from '../../session/module';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import { lagBoard, messageLagOf } from '#domain/cluster/lag/board.ts';
+import { LagHistory } from '#domain/cluster/lag/history.ts';
+import type { LagBoard, LagRow, LagSeries } from '#domain/cluster/lag/lag-model.ts';
+import { readSeries, seriesVersion } from '#domain/cluster/lag/read.ts';
+import { lagByServer, type ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import type { EngineModule, TopicReaders, TopicSource } from '#engine/session/module.ts';
 
 /** Number of replicas whose history is charted at once. */
 const maxChartedReplicas = 5;

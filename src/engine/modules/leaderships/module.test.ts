@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { domainName } from '../../../domain/base/ids';
-import type { Observation } from '../../../domain/replies/observation';
-import { aCluster, at, peerOf, type TestCluster } from '../../../testing/builders';
-import { Replay } from '../../../testing/replay';
-import { LeadershipsModule } from './module';
+import { domainName } from '#domain/base/ids.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { aCluster, at, peerOf, type TestCluster } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { LeadershipsModule } from './module.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const elected = (leader: string, ms: number): Observation => ({

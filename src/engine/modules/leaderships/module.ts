@@ -1,6 +1,6 @@
-import { keepIdentity } from '../../../domain/base/equality';
-import type { DomainName, PeerId, ServerName } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { DomainName, PeerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import {
   addEvidence,
   evidenceBefore,
@@ -8,11 +8,11 @@ import {
   isRepetition,
   maxEvidence,
   type LeaderEvidence,
-} from '../../../domain/cluster/meta/leader-evidence';
-import { spansOf, type LeaderHistory } from '../../../domain/cluster/meta/leader-history';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { Observation } from '../../../domain/replies/observation';
-import type { EngineModule, TopicReaders } from '../../session/module';
+} from '#domain/cluster/meta/leader-evidence.ts';
+import { spansOf, type LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { EngineModule, TopicReaders } from '#engine/session/module.ts';
 
 /** Models arrive at least once a second. A gap this long (ms) means that the program was suspended. */
 const suspendThreshold: DurationMs = 15_000;

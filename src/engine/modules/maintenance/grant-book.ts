@@ -1,5 +1,5 @@
-import type { GrantChange } from '../../../contract/features/runs';
-import { hasLapsed } from '../../../domain/actions/maintenance/recovery';
+import type { GrantChange } from '#contract/features/runs.ts';
+import { hasLapsed } from '#domain/actions/maintenance/recovery.ts';
 import {
   isHeldBy,
   longestGrant,
@@ -7,15 +7,15 @@ import {
   unknownHolder,
   type StopGrant,
   type StoredGrant,
-} from '../../../domain/actions/maintenance/stop-grant';
-import type { Cancel } from '../../../domain/base/clock';
-import { keepIdentity } from '../../../domain/base/equality';
-import type { DurationMs } from '../../../domain/base/time';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { Serial } from '../../../lib/serial';
-import { withTimeout } from '../../../lib/waiting';
-import { atMostOne, type TopicRows } from '../../session/engine-view';
-import type { ModuleContext } from '../../session/module';
+} from '#domain/actions/maintenance/stop-grant.ts';
+import type { Cancel } from '#domain/base/clock.ts';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { Serial } from '#lib/serial.ts';
+import { withTimeout } from '#lib/waiting.ts';
+import { atMostOne, type TopicRows } from '#engine/session/engine-view.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
 
 const kind = { name: 'maintenance', version: 1, mustBeKnown: true } as const;
 /** Other tabs of the browser write the same document (ms). */

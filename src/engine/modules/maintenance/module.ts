@@ -1,20 +1,20 @@
-import type { GrantChange } from '../../../contract/features/runs';
-import { pageHolder, type StopGrant } from '../../../domain/actions/maintenance/stop-grant';
-import { inFlightFor } from '../../../domain/actions/maintenance/write-marks';
-import { serverName } from '../../../domain/base/ids';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { phaseOfRun, type Run, type RunTask } from '../../../domain/runs/run';
-import { ok } from '../../../lib/result';
-import { sleep } from '../../../lib/waiting';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
-import type { WatchedTopic } from '../../serving/watch-board';
-import { atMostOne } from '../../session/engine-view';
-import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
-import { DiagnosisModule } from '../diagnosis/module';
-import { RunsModule } from '../runs/module';
-import { GrantBook } from './grant-book';
-import { Reconnection } from './reconnection';
-import { StopDecisions } from './stop-decisions';
+import type { GrantChange } from '#contract/features/runs.ts';
+import { pageHolder, type StopGrant } from '#domain/actions/maintenance/stop-grant.ts';
+import { inFlightFor } from '#domain/actions/maintenance/write-marks.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { phaseOfRun, type Run, type RunTask } from '#domain/runs/run.ts';
+import { ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '#engine/session/module.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { GrantBook } from './grant-book.ts';
+import { Reconnection } from './reconnection.ts';
+import { StopDecisions } from './stop-decisions.ts';
 
 /** Decides whether a server is safe to stop, and grants one stop at a time. A page also notes its steps here, so that anybody can continue or cancel them. */
 export class MaintenanceModule implements EngineModule {

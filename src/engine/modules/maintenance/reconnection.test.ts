@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
-import { serverName } from '../../../domain/base/ids';
-import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { Reconnection } from './reconnection';
+import { aCluster, at } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { Reconnection } from './reconnection.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const whole = modelOf(three.poll(0), 200);

@@ -1,5 +1,5 @@
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** A server that has just stopped can still seem to be in contact with others. This is also the pause between two tries (ms). */
 const patience: DurationMs = 5000;

@@ -1,16 +1,16 @@
-import '../../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../../scripts/cluster/cluster.ts';
-import { waitFor } from '../../../../scripts/cluster/wait.ts';
-import { connectAs } from '../../../../scripts/demo/client.ts';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
-import { newestLine, type Line } from '../../../../scripts/nats-server/lines.ts';
-import { createCommands } from '../../../commands/create-commands';
-import { pageHolder } from '../../../domain/actions/maintenance/stop-grant';
-import { serverName } from '../../../domain/base/ids';
-import { localMs } from '../../../domain/base/time';
-import { startTestPage } from '../../../testing/engine/test-page';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { connectAs } from '#scripts/demo/client.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine, type Line } from '#scripts/nats-server/lines.ts';
+import { createCommands } from '#commands/create-commands.ts';
+import { pageHolder } from '#domain/actions/maintenance/stop-grant.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
 
 /** A page that is connected to n2, and knows all three servers. */
 async function openPage(line: Line) {

@@ -1,20 +1,20 @@
-import { evacuationClusterOf } from '../../../domain/actions/evacuation/evacuation';
-import { areRoutesCurrent, isPictureCurrent } from '../../../domain/actions/maintenance/current-picture';
-import { decideStop, type StopDecision, type StopFacts } from '../../../domain/actions/maintenance/stop-decision';
-import { advanceMarks, type WriteMarks } from '../../../domain/actions/maintenance/write-marks';
-import { peersOf } from '../../../domain/actions/preconditions/group';
-import { keepIdentity } from '../../../domain/base/equality';
-import type { ServerName } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { reachableAmong } from '../../../domain/cluster/model/reachable';
-import { stalledRoutes } from '../../../domain/cluster/topology/stalled-routes';
-import { isBulk, isHandover, isSameTask, phaseOfRun, type Run } from '../../../domain/runs/run';
-import { levelOf } from '../../../domain/session/access/levels';
-import type { ModuleContext } from '../../session/module';
-import { DiagnosisModule } from '../diagnosis/module';
-import { RunsModule } from '../runs/module';
-import type { GrantBook } from './grant-book';
+import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
+import { areRoutesCurrent, isPictureCurrent } from '#domain/actions/maintenance/current-picture.ts';
+import { decideStop, type StopDecision, type StopFacts } from '#domain/actions/maintenance/stop-decision.ts';
+import { advanceMarks, type WriteMarks } from '#domain/actions/maintenance/write-marks.ts';
+import { peersOf } from '#domain/actions/preconditions/group.ts';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { reachableAmong } from '#domain/cluster/model/reachable.ts';
+import { stalledRoutes } from '#domain/cluster/topology/stalled-routes.ts';
+import { isBulk, isHandover, isSameTask, phaseOfRun, type Run } from '#domain/runs/run.ts';
+import { levelOf } from '#domain/session/access/levels.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import type { GrantBook } from './grant-book.ts';
 
 /** What is kept for a server that nobody asks about any more is dropped after this time (ms). */
 const keptFor: DurationMs = 60_000;

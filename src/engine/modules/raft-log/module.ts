@@ -1,10 +1,10 @@
-import { keepIdentity } from '../../../domain/base/equality';
-import { assembleRaftLog } from '../../../domain/cluster/raft-log/assemble';
-import type { RaftLog } from '../../../domain/cluster/raft-log/raft-log';
-import { supportsRaftz } from '../../../domain/cluster/raft-log/raftz-support';
-import type { WatchedTopic } from '../../serving/watch-board';
-import { atMostOne } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
+import { keepIdentity } from '#domain/base/equality.ts';
+import { assembleRaftLog } from '#domain/cluster/raft-log/assemble.ts';
+import type { RaftLog } from '#domain/cluster/raft-log/raft-log.ts';
+import { supportsRaftz } from '#domain/cluster/raft-log/raftz-support.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 
 /** The Raft log positions of a stream's replicas, which are polled only while they are watched. */
 export class RaftLogModule implements EngineModule {

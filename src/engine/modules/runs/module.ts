@@ -1,7 +1,7 @@
-import { keepMapIdentity } from '../../../domain/base/equality';
-import type { AccountId } from '../../../domain/base/ids';
-import type { DurationMs, LocalMs } from '../../../domain/base/time';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   isBulk,
   isJob,
@@ -13,12 +13,12 @@ import {
   type RunHead,
   type RunStep,
   type RunTask,
-} from '../../../domain/runs/run';
-import { randomId } from '../../../lib/random-id';
-import { ok } from '../../../lib/result';
-import type { OpHandlers } from '../../serving/op-server';
-import { atMostOne, noRows, type TopicRows } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
+} from '#domain/runs/run.ts';
+import { randomId } from '#lib/random-id.ts';
+import { ok } from '#lib/result.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import { atMostOne, noRows, type TopicRows } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
 
 /** How long a run that is over stays listed (ms). */
 const listedFor: DurationMs = 3_600_000;

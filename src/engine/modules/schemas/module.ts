@@ -1,14 +1,14 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import type { AccountId } from '../../../domain/base/ids';
-import { noSchemas, type ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
-import { ok } from '../../../lib/result';
-import { Serial } from '../../../lib/serial';
-import { type OpHandlers, notAvailable } from '../../serving/op-server';
-import { type EngineModule, type ModuleContext, editorOf } from '../../session/module';
-import type { ClusterDocuments } from '../../storage/document-store';
-import { withStorageTimeout } from '../../storage/storage-timeout';
+import type { AccountId } from '#domain/base/ids.ts';
+import { noSchemas, type ProtobufSchemas } from '#domain/messages/protobuf/schemas.ts';
+import { ok } from '#lib/result.ts';
+import { Serial } from '#lib/serial.ts';
+import { type OpHandlers, notAvailable } from '#engine/serving/op-server.ts';
+import { type EngineModule, type ModuleContext, editorOf } from '#engine/session/module.ts';
+import type { ClusterDocuments } from '#engine/storage/document-store.ts';
+import { withStorageTimeout } from '#engine/storage/storage-timeout.ts';
 
 const stored = v.fallback(
   v.object({

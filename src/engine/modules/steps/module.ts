@@ -1,16 +1,16 @@
-import type { RunStart } from '../../../contract/features/runs';
-import type { QueryingPage } from '../../../domain/account/querying-page';
-import { bulkCommand } from '../../../domain/actions/bulk/bulk';
-import type { AnyStep } from '../../../domain/actions/steps/run-steps';
-import { streamPlace } from '../../../domain/base/ids';
-import { phaseOfRun, type RunHead } from '../../../domain/runs/run';
-import type { OpError } from '../../../domain/session/access/errors';
-import { err, ok, type Result } from '../../../lib/result';
-import { notAvailable, type OpHandlers } from '../../serving/op-server';
-import type { EngineModule, ModuleContext } from '../../session/module';
-import { ActionsModule, type Asker } from '../actions/module';
-import { RunsModule } from '../runs/module';
-import { Sequence } from './sequence';
+import type { RunStart } from '#contract/features/runs.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { bulkCommand } from '#domain/actions/bulk/bulk.ts';
+import type { AnyStep } from '#domain/actions/steps/run-steps.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { phaseOfRun, type RunHead } from '#domain/runs/run.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { Sequence } from './sequence.ts';
 
 /** Of the provider, and of the tenants of each account. */
 export const maxActiveRuns = 10;

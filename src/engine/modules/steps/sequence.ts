@@ -1,8 +1,8 @@
-import { runSteps, type AnyStep, type SequencePort, type StopReason } from '../../../domain/actions/steps/run-steps';
-import type { Outcome, Plan } from '../../../domain/actions/commands/command';
-import type { ServerName } from '../../../domain/base/ids';
-import type { DurationMs } from '../../../domain/base/time';
-import { isNotResponding } from '../../../domain/cluster/model/presence';
+import { runSteps, type AnyStep, type SequencePort, type StopReason } from '#domain/actions/steps/run-steps.ts';
+import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
 import {
   isStepDone,
   phaseOfRun,
@@ -10,13 +10,13 @@ import {
   type RunState,
   type RunStatus,
   type RunStep,
-} from '../../../domain/runs/run';
-import type { OpError } from '../../../domain/session/access/errors';
-import { err, ok, type Result } from '../../../lib/result';
-import { sleep } from '../../../lib/waiting';
-import type { ModuleContext } from '../../session/module';
-import { ActionsModule, type Asker } from '../actions/module';
-import { MaintenanceModule } from '../maintenance/module';
+} from '#domain/runs/run.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
+import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
 
 /** Delay before rechecking a state that one slow poll may have caused (ms). */
 const recheckDelay: DurationMs = 500;

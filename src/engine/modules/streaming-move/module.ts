@@ -1,10 +1,10 @@
-import { keepIdentity } from '../../../domain/base/equality';
-import type { MoveRun } from '../../../domain/streaming/move/move';
-import { ok } from '../../../lib/result';
-import type { OpHandlers } from '../../serving/op-server';
-import { atMostOne } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
-import { ActionsModule } from '../actions/module';
+import { keepIdentity } from '#domain/base/equality.ts';
+import type { MoveRun } from '#domain/streaming/move/move.ts';
+import { ok } from '#lib/result.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
 
 export class StreamingMoveModule implements EngineModule {
   readonly #actions: ActionsModule;

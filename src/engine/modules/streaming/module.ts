@@ -1,12 +1,12 @@
-import type { StreamingSource } from '../../../collect/streaming/streaming-source';
-import { SystemWatch } from '../../../collect/streaming/system-watch';
-import type { OpError } from '../../../domain/session/access/errors';
-import type { StreamingSignIn, StreamingSystem } from '../../../domain/streaming/system/system';
-import { err, ok, type Result } from '../../../lib/result';
-import { checkMonitorOrigin } from '../../../transport/monitor-request';
-import type { OpHandlers } from '../../serving/op-server';
-import type { EngineModule, ModuleContext } from '../../session/module';
-import { UsageModule } from '../usage/module';
+import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
+import { SystemWatch } from '#collect/streaming/system-watch.ts';
+import type { OpError } from '#domain/session/access/errors.ts';
+import type { StreamingSignIn, StreamingSystem } from '#domain/streaming/system/system.ts';
+import { err, ok, type Result } from '#lib/result.ts';
+import { checkMonitorOrigin } from '#transport/monitor-request.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { UsageModule } from '#engine/modules/usage/module.ts';
 
 /** The NATS Streaming systems of one session. Those that the service names are connected on first use. */
 export class StreamingModule implements EngineModule {

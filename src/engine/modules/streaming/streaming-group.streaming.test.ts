@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ensureStreamingServer } from '../../../../scripts/streaming/ensure.ts';
-import { startStreamingGroup } from '../../../../scripts/streaming/system.ts';
-import { forThisTest, signInTo, watchSystem } from '../../../testing/streaming/watched-system';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { startStreamingGroup } from '#scripts/streaming/system.ts';
+import { forThisTest, signInTo, watchSystem } from '#testing/streaming/watched-system.ts';
 
 const { path: binary } = await ensureStreamingServer();
 const healthy = 'served: stan-1 active, stan-2 standby, stan-3 standby';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { startCluster } from '../../../../scripts/cluster/cluster.ts';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
-import { ensureStreamingServer } from '../../../../scripts/streaming/ensure.ts';
-import { leaveDurable, publishMany } from '../../../../scripts/streaming/fill.ts';
-import { startStreamingGroup, startStreamingPartitions } from '../../../../scripts/streaming/system.ts';
-import { startTestPage } from '../../../testing/engine/test-page';
-import { forThisTest, signInTo, watchSystem } from '../../../testing/streaming/watched-system';
+import { startCluster } from '#scripts/cluster/cluster.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { ensureStreamingServer } from '#scripts/streaming/ensure.ts';
+import { leaveDurable, publishMany } from '#scripts/streaming/fill.ts';
+import { startStreamingGroup, startStreamingPartitions } from '#scripts/streaming/system.ts';
+import { startTestPage } from '#testing/engine/test-page.ts';
+import { forThisTest, signInTo, watchSystem } from '#testing/streaming/watched-system.ts';
 
 const { path: binary } = await ensureStreamingServer();
 const partitions = { east: ['a.*.c', 'east.>'], west: ['a.b.*'] };

@@ -1,7 +1,7 @@
-import type { WatchedTopic } from '../../serving/watch-board';
-import { atMostOne } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
-import { TopologyView } from './topology-view';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import { atMostOne } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
+import { TopologyView } from './topology-view.ts';
 
 /** The links between servers, which are polled only while they are watched. */
 export class TopologyModule implements EngineModule {

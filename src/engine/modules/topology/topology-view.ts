@@ -1,8 +1,8 @@
-import type { DurationMs } from '../../../domain/base/time';
-import type { ClusterFacts } from '../../../domain/cluster/facts/facts';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { assembleTopology } from '../../../domain/cluster/topology/assemble';
-import type { TopologyModel } from '../../../domain/cluster/topology/topology-model';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { assembleTopology } from '#domain/cluster/topology/assemble.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
 
 /** Reports age, so the last topology is reused for at most this long (ms) without new ones. */
 const maxReuseAge: DurationMs = 2000;

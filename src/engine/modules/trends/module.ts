@@ -1,11 +1,11 @@
-import type { BalanceBook } from '../../../domain/cluster/balance/book';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { TrendHistory } from '../../../domain/cluster/trends/history';
-import type { WatchedTopic } from '../../serving/watch-board';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '../../session/module';
-import { BalancesModule } from '../balances/module';
-import { TenantTrends } from './tenant-trends';
-import { TrendView } from './trend-view';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { TrendHistory } from '#domain/cluster/trends/history.ts';
+import type { WatchedTopic } from '#engine/serving/watch-board.ts';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '#engine/session/module.ts';
+import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { TenantTrends } from './tenant-trends.ts';
+import { TrendView } from './trend-view.ts';
 
 export class TrendsModule implements EngineModule {
   readonly history: TrendHistory;

@@ -1,9 +1,9 @@
-import type { AccountId } from '../../../domain/base/ids';
-import type { BalanceBook } from '../../../domain/cluster/balance/book';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { TrendHistory } from '../../../domain/cluster/trends/history';
-import type { RowTrend, Trend, TrendQuery } from '../../../domain/cluster/trends/trend';
-import { TrendView } from './trend-view';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { TrendHistory } from '#domain/cluster/trends/history.ts';
+import type { RowTrend, Trend, TrendQuery } from '#domain/cluster/trends/trend.ts';
+import { TrendView } from './trend-view.ts';
 
 /** No account, stream or consumer has this id. */
 const nothing = '';

@@ -1,16 +1,16 @@
-import { keepIdentity, sameItems } from '../../../domain/base/equality';
-import type { ConsumerKey, StreamKey } from '../../../domain/base/ids';
-import type { BalanceBook } from '../../../domain/cluster/balance/book';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { consumerList, type ConsumerList } from '../../../domain/cluster/trends/consumer-list';
-import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
-import { consumersBehind, type ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
-import type { TrendHistory } from '../../../domain/cluster/trends/history';
-import { rowTrendOf, trendOf } from '../../../domain/cluster/trends/read';
-import type { RowTrend, Trend, TrendKind, TrendQuery } from '../../../domain/cluster/trends/trend';
-import { atMostOne, noRows } from '../../session/engine-view';
-import type { TopicReaders } from '../../session/module';
-import { Reads } from '../../session/reads';
+import { keepIdentity, sameItems } from '#domain/base/equality.ts';
+import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
+import type { BalanceBook } from '#domain/cluster/balance/book.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumerList, type ConsumerList } from '#domain/cluster/trends/consumer-list.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { consumersBehind, type ConsumersBehind } from '#domain/cluster/trends/consumers-behind.ts';
+import type { TrendHistory } from '#domain/cluster/trends/history.ts';
+import { rowTrendOf, trendOf } from '#domain/cluster/trends/read.ts';
+import type { RowTrend, Trend, TrendKind, TrendQuery } from '#domain/cluster/trends/trend.ts';
+import { atMostOne, noRows } from '#engine/session/engine-view.ts';
+import type { TopicReaders } from '#engine/session/module.ts';
+import { Reads } from '#engine/session/reads.ts';
 
 /** Rates, storage and backlog over time: their history, and the parts that are on screen. */
 export class TrendView {

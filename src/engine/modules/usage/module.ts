@@ -1,14 +1,14 @@
-import { AccountsPoll, type AccountsPollDeps } from '../../../collect/polls/accounts-poll';
-import { pollClients, type ClientsPollDeps } from '../../../collect/polls/clients-poll';
-import { pollMappings } from '../../../collect/polls/mappings-poll';
-import { askServer } from '../../../collect/polls/screen-poll';
-import { PollMeter } from '../../../collect/rounds/poll-meter';
-import { StreamingFinder } from '../../../collect/streaming/finder';
-import type { AccountList } from '../../../domain/cluster/model/account-usage';
-import { ok } from '../../../lib/result';
-import { rawReply } from '../../../wire/raw-reply';
-import type { OpHandlers } from '../../serving/op-server';
-import type { EngineModule, ModuleContext } from '../../session/module';
+import { AccountsPoll, type AccountsPollDeps } from '#collect/polls/accounts-poll.ts';
+import { pollClients, type ClientsPollDeps } from '#collect/polls/clients-poll.ts';
+import { pollMappings } from '#collect/polls/mappings-poll.ts';
+import { askServer } from '#collect/polls/screen-poll.ts';
+import { PollMeter } from '#collect/rounds/poll-meter.ts';
+import { StreamingFinder } from '#collect/streaming/finder.ts';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import { ok } from '#lib/result.ts';
+import { rawReply } from '#wire/raw-reply.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
 
 /** Who uses the cluster: its clients and accounts. Shared by the pages and the rules. */
 export class UsageModule implements EngineModule {

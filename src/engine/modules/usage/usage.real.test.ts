@@ -1,19 +1,19 @@
-import '../../../testing/engine/websocket';
+import '#testing/engine/websocket.ts';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { demoAccounts, usesImports, type Login } from '../../../../scripts/cluster/accounts.ts';
-import { startCluster, type Cluster } from '../../../../scripts/cluster/cluster.ts';
-import { request } from '../../../../scripts/cluster/request.ts';
-import { waitFor } from '../../../../scripts/cluster/wait.ts';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
-import { accountId } from '../../../domain/base/ids';
-import { parseVersion } from '../../../domain/base/version';
-import { allOpenConnections, isSlow, type ClientQuery } from '../../../domain/cluster/model/client-list';
-import { hasFix } from '../../../domain/config/schema/release';
-import { startTestPage, type TestPage } from '../../../testing/engine/test-page';
-import { readAccounts, readClients } from '../../../testing/engine/usage';
+import { demoAccounts, usesImports, type Login } from '#scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { request } from '#scripts/cluster/request.ts';
+import { waitFor } from '#scripts/cluster/wait.ts';
+import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { parseVersion } from '#domain/base/version.ts';
+import { allOpenConnections, isSlow, type ClientQuery } from '#domain/cluster/model/client-list.ts';
+import { hasFix } from '#domain/config/schema/release.ts';
+import { startTestPage, type TestPage } from '#testing/engine/test-page.ts';
+import { readAccounts, readClients } from '#testing/engine/usage.ts';
 
 describeLines('2.9')('clients and accounts of three %s servers, from an engine that cannot write', (line) => {
   let cluster: Cluster;

@@ -1,25 +1,25 @@
-import type { RunStart } from '../../../contract/features/runs';
-import { keepMapIdentity } from '../../../domain/base/equality';
-import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { isOfStream } from '../../../domain/cluster/verification/comparison';
-import { phaseOfRun, type RunStatus } from '../../../domain/runs/run';
+import type { RunStart } from '#contract/features/runs.ts';
+import { keepMapIdentity } from '#domain/base/equality.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isOfStream } from '#domain/cluster/verification/comparison.ts';
+import { phaseOfRun, type RunStatus } from '#domain/runs/run.ts';
 import {
   defaultReadRate,
   isUnderWay,
   type StreamVerification,
   type VerificationAttempt,
   type VerificationTask,
-} from '../../../domain/runs/verification';
-import { err, ok } from '../../../lib/result';
-import type { OpHandlers } from '../../serving/op-server';
-import { atMostOne, noRows, type TopicRows } from '../../session/engine-view';
-import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
-import { ActionsModule, type Asker } from '../actions/module';
-import { RunsModule } from '../runs/module';
-import { maxActiveRuns } from '../steps/module';
-import { ComparisonsModule } from '../comparisons/module';
-import { stepDownsOf } from './step-down';
+} from '#domain/runs/verification.ts';
+import { err, ok } from '#lib/result.ts';
+import type { OpHandlers } from '#engine/serving/op-server.ts';
+import { atMostOne, noRows, type TopicRows } from '#engine/session/engine-view.ts';
+import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
+import { maxActiveRuns } from '#engine/modules/steps/module.ts';
+import { ComparisonsModule } from '#engine/modules/comparisons/module.ts';
+import { stepDownsOf } from './step-down.ts';
 
 interface VerifyOptions extends Asker {
   readonly movesLeaders: boolean;

@@ -1,10 +1,10 @@
-import { allServersSupport } from '../../../domain/actions/commands/action';
-import type { RefusalReason } from '../../../domain/actions/commands/refusal';
-import { preferredSince } from '../../../domain/actions/preconditions/min-versions';
-import type { ServerName, StreamKey } from '../../../domain/base/ids';
-import type { ModuleContext } from '../../session/module';
-import type { Asker } from '../actions/module';
-import { Sequence } from '../steps/sequence';
+import { allServersSupport } from '#domain/actions/commands/action.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { ModuleContext } from '#engine/session/module.ts';
+import type { Asker } from '#engine/modules/actions/module.ts';
+import { Sequence } from '#engine/modules/steps/sequence.ts';
 
 /** Each is an ordinary action, with its checks and its audit entry. */
 export function stepDownsOf(context: ModuleContext, asker: Asker, stream: StreamKey) {

@@ -1,12 +1,12 @@
 import { useMemo, type ReactNode } from 'react';
-import type { AccountId } from '../../../domain/base/ids';
-import type { BodyStart } from '../../../domain/messages/bodies/body-start';
-import { wholeFieldsOf } from '../../../domain/messages/bodies/protobuf-fields';
-import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { literal } from '../../../text/literal';
-import { useTranslation } from '../../../ui/translate';
-import { PreviewText } from '../../../widgets/messages/preview-text';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { BodyStart } from '#domain/messages/bodies/body-start.ts';
+import { wholeFieldsOf } from '#domain/messages/bodies/protobuf-fields.ts';
+import { readAsProtobuf, isLikelyProtobuf } from '#domain/messages/protobuf/read-protobuf.ts';
+import { useSchemas } from '#state/messages/use-schemas.ts';
+import { literal } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { PreviewText } from '#widgets/messages/preview-text.tsx';
 
 interface BodyPreviewProps {
   readonly account: AccountId;

@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
-import type { AccountId } from '../../../domain/base/ids';
-import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
-import { type BodyOrigin, typeByRules } from '../../../domain/messages/protobuf/type-rules';
-import { type Result, err } from '../../../lib/result';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { formatBytes } from '../../../text/format';
-import { shorten, literal } from '../../../text/literal';
-import { joinSentences } from '../../../text/locale';
-import { Button } from '../../../ui/button';
-import { Chip } from '../../../ui/chip';
-import { Select } from '../../../ui/field';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
+import type { AccountId } from '#domain/base/ids.ts';
+import { readAsProtobuf, isLikelyProtobuf } from '#domain/messages/protobuf/read-protobuf.ts';
+import { type BodyOrigin, typeByRules } from '#domain/messages/protobuf/type-rules.ts';
+import { type Result, err } from '#lib/result.ts';
+import { useSchemas } from '#state/messages/use-schemas.ts';
+import { formatBytes } from '#text/format.ts';
+import { shorten, literal } from '#text/literal.ts';
+import { joinSentences } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Chip } from '#ui/chip.tsx';
+import { Select } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 /** The bytes of a text that is sent as a Protobuf type, or why it cannot be. `null`: it is sent as text. */
 export function useEncoded(account: AccountId, type: string, text: string): Result<Uint8Array, string> | null {

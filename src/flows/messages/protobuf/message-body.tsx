@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
-import type { AccountId } from '../../../domain/base/ids';
-import { valueLines } from '../../../domain/messages/bodies/value-lines';
-import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
-import type { BodyOrigin } from '../../../domain/messages/protobuf/type-rules';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { BodyView } from '../../../widgets/messages/body-view';
-import { TypeChoice } from './type-choice';
+import type { AccountId } from '#domain/base/ids.ts';
+import { valueLines } from '#domain/messages/bodies/value-lines.ts';
+import { readAsProtobuf, isLikelyProtobuf } from '#domain/messages/protobuf/read-protobuf.ts';
+import type { BodyOrigin } from '#domain/messages/protobuf/type-rules.ts';
+import { useSchemas } from '#state/messages/use-schemas.ts';
+import { BodyView } from '#widgets/messages/body-view.tsx';
+import { TypeChoice } from './type-choice.tsx';
 
 interface MessageBodyProps extends BodyOrigin {
   readonly account: AccountId;

@@ -1,17 +1,17 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { type TypeRule, maxTypeRules } from '../../../domain/messages/protobuf/schemas';
-import { isValidRule } from '../../../domain/messages/protobuf/type-rules';
-import { ok } from '../../../lib/result';
-import type { AccountSchemas } from '../../../state/messages/use-schemas';
-import { literal } from '../../../text/literal';
-import { withLabel } from '../../../text/locale';
-import { fullName } from '../../../text/name-label';
-import { Button, IconButton } from '../../../ui/button';
-import { Select, TextField } from '../../../ui/field';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
-import type { SchemaChanges } from './use-schema-change';
+import { type TypeRule, maxTypeRules } from '#domain/messages/protobuf/schemas.ts';
+import { isValidRule } from '#domain/messages/protobuf/type-rules.ts';
+import { ok } from '#lib/result.ts';
+import type { AccountSchemas } from '#state/messages/use-schemas.ts';
+import { literal } from '#text/literal.ts';
+import { withLabel } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button, IconButton } from '#ui/button.tsx';
+import { Select, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import type { SchemaChanges } from './use-schema-change.tsx';
 
 interface RuleListProps {
   readonly schemas: AccountSchemas;

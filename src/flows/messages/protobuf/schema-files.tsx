@@ -1,15 +1,15 @@
 import { X } from 'lucide-react';
 import { useRef } from 'react';
-import type { ProtobufTypes } from '../../../domain/messages/protobuf/protobuf-types';
-import type { SchemaFault } from '../../../domain/messages/protobuf/schema-fault';
-import { type Result, ok } from '../../../lib/result';
-import { fullName } from '../../../text/name-label';
-import { IconButton, Button } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
-import type { SchemaChanges } from './use-schema-change';
+import type { ProtobufTypes } from '#domain/messages/protobuf/protobuf-types.ts';
+import type { SchemaFault } from '#domain/messages/protobuf/schema-fault.ts';
+import { type Result, ok } from '#lib/result.ts';
+import { fullName } from '#text/name-label.ts';
+import { IconButton, Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import type { SchemaChanges } from './use-schema-change.tsx';
 
-const loadCompiler = () => import('../../../domain/messages/protobuf/change-files');
+const loadCompiler = () => import('#domain/messages/protobuf/change-files.ts');
 
 const asChange = (compiled: Result<string, SchemaFault>) =>
   compiled.ok ? ok({ descriptors: compiled.value }) : compiled;

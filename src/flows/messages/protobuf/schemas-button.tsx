@@ -1,7 +1,7 @@
-import type { AccountId } from '../../../domain/base/ids';
-import { Button } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { useOpenCommand } from '../../open-command';
+import type { AccountId } from '#domain/base/ids.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useOpenCommand } from '#flows/open-command.ts';
 export function SchemasButton({ account }: { readonly account: AccountId }) {
   const { t } = useTranslation();
   const open = useOpenCommand();

@@ -1,15 +1,15 @@
-import type { AccountId } from '../../../domain/base/ids';
-import type { TypeRule } from '../../../domain/messages/protobuf/schemas';
-import { useAccountNames } from '../../../state/account/use-account-names';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { fullName } from '../../../text/name-label';
-import { Button } from '../../../ui/button';
-import { Dialog } from '../../../ui/dialog';
-import { Notice } from '../../../ui/notice';
-import { useTranslation } from '../../../ui/translate';
-import { RuleList } from './rule-list';
-import { SchemaFiles } from './schema-files';
-import { useSchemaChange } from './use-schema-change';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { TypeRule } from '#domain/messages/protobuf/schemas.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useSchemas } from '#state/messages/use-schemas.ts';
+import { fullName } from '#text/name-label.ts';
+import { Button } from '#ui/button.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { RuleList } from './rule-list.tsx';
+import { SchemaFiles } from './schema-files.tsx';
+import { useSchemaChange } from './use-schema-change.tsx';
 interface SchemasDialogProps {
   readonly account: AccountId;
   readonly rule: TypeRule | undefined;

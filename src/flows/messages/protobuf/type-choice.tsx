@@ -1,13 +1,13 @@
-import type { AccountId } from '../../../domain/base/ids';
-import type { ProtobufReading } from '../../../domain/messages/protobuf/read-protobuf';
-import type { AccountSchemas } from '../../../state/messages/use-schemas';
-import { useMay } from '../../../state/sign-in/use-person';
-import { literal, shorten } from '../../../text/literal';
-import { Button } from '../../../ui/button';
-import { Chip } from '../../../ui/chip';
-import { Select } from '../../../ui/field';
-import { useTranslation } from '../../../ui/translate';
-import { useOpenCommand } from '../../open-command';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { ProtobufReading } from '#domain/messages/protobuf/read-protobuf.ts';
+import type { AccountSchemas } from '#state/messages/use-schemas.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
+import { Chip } from '#ui/chip.tsx';
+import { Select } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useOpenCommand } from '#flows/open-command.ts';
 interface TypeChoiceProps {
   readonly account: AccountId;
   readonly subject: string;

@@ -1,16 +1,16 @@
 import { useState } from 'react';
-import type { AccountId } from '../../../domain/base/ids';
-import type { SchemaFault } from '../../../domain/messages/protobuf/schema-fault';
-import type { ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
-import type { Result } from '../../../lib/result';
-import { useSaveSchemas } from '../../../state/messages/use-schemas';
-import { formatBytes } from '../../../text/format';
-import { shorten, literal } from '../../../text/literal';
-import { withLabel, formatList } from '../../../text/locale';
-import type { Translate } from '../../../text/translator';
-import { Notice } from '../../../ui/notice';
-import { useTranslation } from '../../../ui/translate';
-import { describeQueryFailure } from '../../account/failure-text';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { SchemaFault } from '#domain/messages/protobuf/schema-fault.ts';
+import type { ProtobufSchemas } from '#domain/messages/protobuf/schemas.ts';
+import type { Result } from '#lib/result.ts';
+import { useSaveSchemas } from '#state/messages/use-schemas.ts';
+import { formatBytes } from '#text/format.ts';
+import { shorten, literal } from '#text/literal.ts';
+import { withLabel, formatList } from '#text/locale.ts';
+import type { Translate } from '#text/translator.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeQueryFailure } from '#flows/account/failure-text.ts';
 
 type SchemaChange = Partial<Omit<ProtobufSchemas, 'revision'>>;
 

@@ -1,7 +1,7 @@
-import { keyValueFields, maxKeyHistory, type BucketRule } from '../../../domain/config/stream/buckets';
-import type { Translate } from '../../../ui/translate';
-import type { FormTexts } from '../form/form-texts';
-import { streamFormTexts } from '../stream/stream-form-text';
+import { keyValueFields, maxKeyHistory, type BucketRule } from '#domain/config/stream/buckets.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from '#flows/wizard/form/form-texts.ts';
+import { streamFormTexts } from '#flows/wizard/stream/stream-form-text.ts';
 
 type BucketField = keyof typeof keyValueFields;
 

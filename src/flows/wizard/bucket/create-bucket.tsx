@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { BucketKind } from '../../../domain/base/bucket-names';
-import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
-import type { ConfigFields, ConfigOf } from '../../../domain/config/schema/field';
+import type { BucketKind } from '#domain/base/bucket-names.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ConfigFields, ConfigOf } from '#domain/config/schema/field.ts';
 import {
   bucketPath,
   bucketProblems,
@@ -10,28 +10,28 @@ import {
   keyValueStream,
   objectFields,
   objectStream,
-} from '../../../domain/config/stream/buckets';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { validateStream } from '../../../domain/config/stream/validate';
-import { useCluster } from '../../../state/cluster/use-rows';
-import { useFlows } from '../../../state/flows';
-import type { DraftKeys } from '../../../state/stored/saved-drafts';
-import { joinSentences } from '../../../text/locale';
-import { fullName } from '../../../text/name-label';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { shownProblems } from '../form/problems';
-import { bucketSearch } from '../search';
-import { Estimates } from '../stream/estimates';
-import { InAccount, type AccountStart } from '../stream/in-account';
-import { PlacementPreview } from '../stream/placement-preview';
-import { replicaWarnings } from '../stream/stream-check';
-import { StreamReview } from '../stream/stream-review';
-import { useNewForm } from '../use-new-form';
-import { usePlaceSearch } from '../use-place-search';
-import { WithDraftKeys } from '../with-draft-keys';
-import { WizardPage } from '../wizard-page';
-import { bucketFormTexts } from './bucket-form-text';
+} from '#domain/config/stream/buckets.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { validateStream } from '#domain/config/stream/validate.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useFlows } from '#state/flows.tsx';
+import type { DraftKeys } from '#state/stored/saved-drafts.ts';
+import { joinSentences } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { shownProblems } from '#flows/wizard/form/problems.ts';
+import { bucketSearch } from '#flows/wizard/search.ts';
+import { Estimates } from '#flows/wizard/stream/estimates.tsx';
+import { InAccount, type AccountStart } from '#flows/wizard/stream/in-account.tsx';
+import { PlacementPreview } from '#flows/wizard/stream/placement-preview.tsx';
+import { replicaWarnings } from '#flows/wizard/stream/stream-check.ts';
+import { StreamReview } from '#flows/wizard/stream/stream-review.tsx';
+import { useNewForm } from '#flows/wizard/use-new-form.ts';
+import { usePlaceSearch } from '#flows/wizard/use-place-search.ts';
+import { WithDraftKeys } from '#flows/wizard/with-draft-keys.tsx';
+import { WizardPage } from '#flows/wizard/wizard-page.tsx';
+import { bucketFormTexts } from './bucket-form-text.ts';
 
 /** Creates a key-value bucket or object store: `/c/$cluster/create/kv?account=…` and `/create/objects`. */
 export function CreateBucket({ kind }: { readonly kind: BucketKind }) {

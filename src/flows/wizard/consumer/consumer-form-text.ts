@@ -1,8 +1,8 @@
-import { consumerFields, type ConsumerField } from '../../../domain/config/consumer/fields';
-import { consumerRules, type ConsumerRule } from '../../../domain/config/consumer/rules';
-import type { Translate } from '../../../ui/translate';
-import type { FormTexts } from '../form/form-texts';
-import { formatRuleParameters } from '../form/parameter-text';
+import { consumerFields, type ConsumerField } from '#domain/config/consumer/fields.ts';
+import { consumerRules, type ConsumerRule } from '#domain/config/consumer/rules.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from '#flows/wizard/form/form-texts.ts';
+import { formatRuleParameters } from '#flows/wizard/form/parameter-text.ts';
 
 /** Form texts for all consumer fields and rules. Consumers have no nested fields. */
 export function consumerFormTexts(t: Translate): FormTexts {

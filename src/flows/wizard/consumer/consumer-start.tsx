@@ -1,9 +1,9 @@
-import { nameOfConsumer, type ConsumerConfig, type consumerFields } from '../../../domain/config/consumer/fields';
-import { consumerTemplates, type ConsumerTemplateName } from '../../../domain/config/consumer/templates';
-import { useTranslation } from '../../../ui/translate';
-import { PastePanel } from '../paste-panel';
-import { TemplateCards } from '../template-cards';
-import type { InitialConfig } from '../wizard-form';
+import { nameOfConsumer, type ConsumerConfig, type consumerFields } from '#domain/config/consumer/fields.ts';
+import { consumerTemplates, type ConsumerTemplateName } from '#domain/config/consumer/templates.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { PastePanel } from '#flows/wizard/paste-panel.tsx';
+import { TemplateCards } from '#flows/wizard/template-cards.tsx';
+import type { InitialConfig } from '#flows/wizard/wizard-form.ts';
 
 interface ConsumerStartProps {
   readonly typed: ConsumerConfig;

@@ -1,19 +1,19 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Command } from '../../../domain/actions/commands/command';
-import type { StreamKey } from '../../../domain/base/ids';
-import { effectiveConsumer } from '../../../domain/config/consumer/effective';
-import { consumerConfig, consumerFields, isPush, type ConsumerConfig } from '../../../domain/config/consumer/fields';
-import { validateConsumer } from '../../../domain/config/consumer/validate';
-import { locksOf } from '../../../domain/config/form/field-locks';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { useTranslation } from '../../../ui/translate';
-import { shownProblems } from '../form/problems';
-import type { WizardForm } from '../wizard-form';
-import { WizardPage, type WizardScreenProps } from '../wizard-page';
-import { consumerFormTexts } from './consumer-form-text';
-import { ConsumerReview } from './consumer-review';
-import { DeliveryPreviewPanel } from './delivery-preview';
-import { useConsumerContext } from './use-consumer-context';
+import type { Command } from '#domain/actions/commands/command.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { effectiveConsumer } from '#domain/config/consumer/effective.ts';
+import { consumerConfig, consumerFields, isPush, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { validateConsumer } from '#domain/config/consumer/validate.ts';
+import { locksOf } from '#domain/config/form/field-locks.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { shownProblems } from '#flows/wizard/form/problems.ts';
+import type { WizardForm } from '#flows/wizard/wizard-form.ts';
+import { WizardPage, type WizardScreenProps } from '#flows/wizard/wizard-page.tsx';
+import { consumerFormTexts } from './consumer-form-text.ts';
+import { ConsumerReview } from './consumer-review.tsx';
+import { DeliveryPreviewPanel } from './delivery-preview.tsx';
+import { useConsumerContext } from './use-consumer-context.ts';
 
 interface ConsumerWizardProps extends WizardScreenProps {
   readonly stream: StreamKey;

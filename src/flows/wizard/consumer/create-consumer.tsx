@@ -1,19 +1,19 @@
-import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import { consumerFields, isPush } from '../../../domain/config/consumer/fields';
-import { defaults } from '../../../domain/config/schema/config';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import type { DraftKeys } from '../../../state/stored/saved-drafts';
-import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
-import { fullName } from '../../../text/name-label';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { createStep } from '../search';
-import { useNewForm } from '../use-new-form';
-import { WithDraftKeys } from '../with-draft-keys';
-import { WithInitialData } from '../with-initial-data';
-import type { InitialConfig } from '../wizard-form';
-import { ConsumerStart } from './consumer-start';
-import { ConsumerWizard } from './consumer-wizard';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { consumerFields, isPush } from '#domain/config/consumer/fields.ts';
+import { defaults } from '#domain/config/schema/config.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { DraftKeys } from '#state/stored/saved-drafts.ts';
+import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { createStep } from '#flows/wizard/search.ts';
+import { useNewForm } from '#flows/wizard/use-new-form.ts';
+import { WithDraftKeys } from '#flows/wizard/with-draft-keys.tsx';
+import { WithInitialData } from '#flows/wizard/with-initial-data.tsx';
+import type { InitialConfig } from '#flows/wizard/wizard-form.ts';
+import { ConsumerStart } from './consumer-start.tsx';
+import { ConsumerWizard } from './consumer-wizard.tsx';
 
 /**
  * Explicit acks are what most clients want. If the field is omitted the server uses `none`, whatever a client library

@@ -1,14 +1,10 @@
 import { clsx } from 'clsx';
-import { approximate } from '../../../domain/base/count';
-import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
-import {
-  previewDeliveries,
-  redeliverySchedule,
-  type ExampleDelivery,
-} from '../../../domain/config/form/delivery-preview';
-import { formatDuration } from '../../../text/format';
-import { Panel } from '../../../ui/panel';
-import { useTranslation, type Translate } from '../../../ui/translate';
+import { approximate } from '#domain/base/count.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { previewDeliveries, redeliverySchedule, type ExampleDelivery } from '#domain/config/form/delivery-preview.ts';
+import { formatDuration } from '#text/format.ts';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
 
 /**
  * Previews what a consumer would deliver from a small example stream, and what happens to an unacknowledged message.

@@ -1,24 +1,24 @@
 import { useMemo } from 'react';
-import type { ConsumerInfoResult } from '../../../domain/account/consumer';
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/base/ids';
-import { consumerFields } from '../../../domain/config/consumer/fields';
-import { consumerSettings } from '../../../domain/config/consumer/wire';
-import { jsonText } from '../../../domain/config/schema/json-text';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import type { DraftKeys } from '../../../state/stored/saved-drafts';
-import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
-import { fullName } from '../../../text/name-label';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { Merge } from '../edit/merge-panels';
-import { OldDraft } from '../edit/old-draft';
-import { RefetchConfig } from '../edit/refetch-config';
-import { useEditForm } from '../edit/use-edit-form';
-import { editStep } from '../search';
-import { WithDraftKeys } from '../with-draft-keys';
-import { WithInitialData } from '../with-initial-data';
-import { consumerFormTexts } from './consumer-form-text';
-import { ConsumerWizard } from './consumer-wizard';
+import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
+import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
+import { consumerFields } from '#domain/config/consumer/fields.ts';
+import { consumerSettings } from '#domain/config/consumer/wire.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { DraftKeys } from '#state/stored/saved-drafts.ts';
+import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Merge } from '#flows/wizard/edit/merge-panels.tsx';
+import { OldDraft } from '#flows/wizard/edit/old-draft.tsx';
+import { RefetchConfig } from '#flows/wizard/edit/refetch-config.tsx';
+import { useEditForm } from '#flows/wizard/edit/use-edit-form.ts';
+import { editStep } from '#flows/wizard/search.ts';
+import { WithDraftKeys } from '#flows/wizard/with-draft-keys.tsx';
+import { WithInitialData } from '#flows/wizard/with-initial-data.tsx';
+import { consumerFormTexts } from './consumer-form-text.ts';
+import { ConsumerWizard } from './consumer-wizard.tsx';
 
 /** Edits a consumer: `/c/$cluster/streams/$account/$stream/consumers/$consumer/edit`. */
 export function EditConsumer({ consumer }: { readonly consumer: ConsumerKey }) {

@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
-import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import { lowestVersion, versionsIn } from '../../../domain/base/version';
-import { placementContext } from '../../../domain/cluster/placement/constraints';
-import type { ConsumerContext } from '../../../domain/config/consumer/context';
-import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
-import { serverLimits } from '../../../domain/config/stream/context';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { useAccountQuery } from '../../../state/account/use-account-query';
-import { useServers } from '../../../state/cluster/use-rows';
-import { withLabel } from '../../../text/locale';
-import { useTranslation } from '../../../ui/translate';
-import { failureReasonText } from '../failure-reason';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { lowestVersion, versionsIn } from '#domain/base/version.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import type { ConsumerContext } from '#domain/config/consumer/context.ts';
+import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { serverLimits } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { withLabel } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { failureReasonText } from '#flows/wizard/failure-reason.ts';
 
 /** In ms. Another user may create a consumer in the meantime. */
 const refreshIntervalMs = 30_000;

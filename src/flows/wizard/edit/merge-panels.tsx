@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import type { ConfigFields, Shape } from '../../../domain/config/schema/field';
-import { Button } from '../../../ui/button';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { describeConfigValue } from '../config-value-text';
-import { FieldTable } from '../field-table';
-import type { FormTexts } from '../form/form-texts';
-import type { EditForm } from './use-edit-form';
+import type { ConfigFields, Shape } from '#domain/config/schema/field.ts';
+import { Button } from '#ui/button.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeConfigValue } from '#flows/wizard/config-value-text.ts';
+import { FieldTable } from '#flows/wizard/field-table.tsx';
+import type { FormTexts } from '#flows/wizard/form/form-texts.ts';
+import type { EditForm } from './use-edit-form.ts';
 
 interface MergeProps<F extends ConfigFields> {
   readonly fields: F;

@@ -1,16 +1,16 @@
 import { useMemo, useState } from 'react';
-import { legacyDraftFields } from '../../../domain/config/form/saved-edit';
-import type { ConfigFields } from '../../../domain/config/schema/field';
-import { forgetDraft, loadSavedDraft, type DraftKeys } from '../../../state/stored/saved-drafts';
-import { literal } from '../../../text/literal';
-import { formatMoment } from '../../../text/locale';
-import { Button } from '../../../ui/button';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { describeConfigValue } from '../config-value-text';
-import { FieldTable } from '../field-table';
-import type { FormTexts } from '../form/form-texts';
-import type { EditForm } from './use-edit-form';
+import { legacyDraftFields } from '#domain/config/form/saved-edit.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { forgetDraft, loadSavedDraft, type DraftKeys } from '#state/stored/saved-drafts.ts';
+import { literal } from '#text/literal.ts';
+import { formatMoment } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeConfigValue } from '#flows/wizard/config-value-text.ts';
+import { FieldTable } from '#flows/wizard/field-table.tsx';
+import type { FormTexts } from '#flows/wizard/form/form-texts.ts';
+import type { EditForm } from './use-edit-form.ts';
 
 interface OldDraftProps<F extends ConfigFields> {
   readonly fields: F;

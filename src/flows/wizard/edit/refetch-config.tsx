@@ -1,13 +1,13 @@
-import type { AccountId } from '../../../domain/base/ids';
-import { UnreadNotice } from '../unread-notice';
+import type { AccountId } from '#domain/base/ids.ts';
+import { UnreadNotice } from '#flows/wizard/unread-notice.tsx';
 import { useLayoutEffect, type ReactNode } from 'react';
-import type { AccountQueries, AccountQueryName } from '../../../contract/contract';
-import { useAccountQueryWithLast } from '../../../state/account/use-account-query';
-import { formatClock } from '../../../text/locale';
-import { Notice } from '../../../ui/notice';
-import { Skeleton } from '../../../ui/skeleton';
-import { useTranslation } from '../../../ui/translate';
-import { failureReasonText } from '../failure-reason';
+import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
+import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
+import { formatClock } from '#text/locale.ts';
+import { Notice } from '#ui/notice.tsx';
+import { Skeleton } from '#ui/skeleton.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { failureReasonText } from '#flows/wizard/failure-reason.ts';
 
 interface RefetchConfigProps<Name extends AccountQueryName> {
   readonly ask: Name;

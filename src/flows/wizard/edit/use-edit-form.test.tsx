@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
-import { minute } from '../../../domain/config/schema/duration';
-import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
-import { draftKeys } from '../../../state/stored/saved-drafts';
-import { useEditForm } from './use-edit-form';
+import { minute } from '#domain/config/schema/duration.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { draftKeys } from '#state/stored/saved-drafts.ts';
+import { useEditForm } from './use-edit-form.ts';
 
 const opened = streamConfig({ name: 'S', subjects: ['a'], replicas: 1 });
 const keys = draftKeys('stream', 'APP/S', { store: 'k1', name: 'C1' });

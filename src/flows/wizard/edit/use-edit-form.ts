@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import { deepEqual, keepIdentity } from '../../../domain/base/equality';
-import { draftsOf, restoreDrafts, type Drafts } from '../../../domain/config/form/draft';
+import { deepEqual, keepIdentity } from '#domain/base/equality.ts';
+import { draftsOf, restoreDrafts, type Drafts } from '#domain/config/form/draft.ts';
 import {
   beginEdit,
   conflictsOf,
@@ -11,15 +11,15 @@ import {
   typedFields,
   type ConfigEdit,
   type EditConflict,
-} from '../../../domain/config/form/edit';
-import type { MergeResult } from '../../../domain/config/form/merge';
-import { readSavedEdit, toSavedEdit } from '../../../domain/config/form/saved-edit';
-import { relocateUnknownFields } from '../../../domain/config/form/unknown-fields';
-import { changesBetween, type FieldChange } from '../../../domain/config/schema/diff';
-import type { ConfigFields } from '../../../domain/config/schema/field';
-import { loadSavedDraft, type DraftKeys } from '../../../state/stored/saved-drafts';
-import { useDraftPersistence } from '../use-draft-persistence';
-import type { InitialConfig, WizardForm, WizardProgress } from '../wizard-form';
+} from '#domain/config/form/edit.ts';
+import type { MergeResult } from '#domain/config/form/merge.ts';
+import { readSavedEdit, toSavedEdit } from '#domain/config/form/saved-edit.ts';
+import { relocateUnknownFields } from '#domain/config/form/unknown-fields.ts';
+import { changesBetween, type FieldChange } from '#domain/config/schema/diff.ts';
+import type { ConfigFields } from '#domain/config/schema/field.ts';
+import { loadSavedDraft, type DraftKeys } from '#state/stored/saved-drafts.ts';
+import { useDraftPersistence } from '#flows/wizard/use-draft-persistence.ts';
+import type { InitialConfig, WizardForm, WizardProgress } from '#flows/wizard/wizard-form.ts';
 
 export interface EditForm<F extends ConfigFields> extends WizardForm<F> {
   /** The configuration as last reported. */

@@ -1,11 +1,11 @@
-import type { Shape } from '../../../domain/config/schema/field';
-import { supportsRelease } from '../../../domain/config/schema/release';
-import { joinSentences } from '../../../text/locale';
-import { CheckField, RadioField } from '../../../ui/choice-field';
-import { useTranslation } from '../../../ui/translate';
-import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type FormFieldSlot } from './notes';
-import { textOf, useDraft } from './use-draft';
+import type { Shape } from '#domain/config/schema/field.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import { joinSentences } from '#text/locale.ts';
+import { CheckField, RadioField } from '#ui/choice-field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useFormFrame } from './frame.tsx';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes.tsx';
+import { textOf, useDraft } from './use-draft.ts';
 
 type ChoiceFieldShape = Extract<Shape, { readonly kind: 'choice' }>;
 

@@ -1,11 +1,11 @@
 import { Plus, X } from 'lucide-react';
 import { useFieldArray } from 'react-hook-form';
-import { Button, IconButton } from '../../../ui/button';
-import { TextField } from '../../../ui/field';
-import { GroupCaption } from '../../../ui/field-caption';
-import { useTranslation } from '../../../ui/translate';
-import { NoteLines, useNotes, type FormFieldSlot } from './notes';
-import { textOf, useDraft } from './use-draft';
+import { Button, IconButton } from '#ui/button.tsx';
+import { TextField } from '#ui/field.tsx';
+import { GroupCaption } from '#ui/field-caption.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes.tsx';
+import { textOf, useDraft } from './use-draft.ts';
 
 /** User-defined key-value pairs, one per row. */
 export function EntriesControl(place: FormFieldSlot) {

@@ -1,5 +1,5 @@
-import { useFormFrame } from './frame';
-import { ShapeControl } from './shape-control';
+import { useFormFrame } from './frame.tsx';
+import { ShapeControl } from './shape-control.tsx';
 
 /** Renders the control for a catalogue field by name. */
 export function FieldControl({ field }: { readonly field: string }) {

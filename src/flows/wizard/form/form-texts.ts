@@ -1,5 +1,5 @@
-import type { PartName } from '../../../domain/config/schema/field';
-import type { ProblemParameter } from '../../../domain/config/schema/problem';
+import type { PartName } from '#domain/config/schema/field.ts';
+import type { ProblemParameter } from '#domain/config/schema/problem.ts';
 
 /** The texts for one field catalogue: streams or consumers. */
 export interface FormTexts {

@@ -1,10 +1,10 @@
 import { createContext, use, type ReactNode } from 'react';
-import type { Limit } from '../../../domain/base/count';
-import type { Version } from '../../../domain/base/version';
-import type { ConfigFields, EditRestriction } from '../../../domain/config/schema/field';
-import { invariant } from '../../../lib/invariant';
-import type { FormTexts } from './form-texts';
-import type { ShownProblem } from './problems';
+import type { Limit } from '#domain/base/count.ts';
+import type { Version } from '#domain/base/version.ts';
+import type { ConfigFields, EditRestriction } from '#domain/config/schema/field.ts';
+import { invariant } from '#lib/invariant.ts';
+import type { FormTexts } from './form-texts.ts';
+import type { ShownProblem } from './problems.ts';
 
 /** Context shared by all controls of a form. */
 export interface FormFrame {

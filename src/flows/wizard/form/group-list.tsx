@@ -1,11 +1,11 @@
-import type { FieldGroup } from '../../../domain/config/schema/field';
-import { Button } from '../../../ui/button';
-import { EmptyState } from '../../../ui/empty-state';
-import { FilterField } from '../../../ui/filter-field';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { FieldControl } from './field-control';
-import { useFormFrame } from './frame';
+import type { FieldGroup } from '#domain/config/schema/field.ts';
+import { Button } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { FieldControl } from './field-control.tsx';
+import { useFormFrame } from './frame.tsx';
 
 interface GroupListProps {
   /** Fields shown on another step. They appear here only in search results. */

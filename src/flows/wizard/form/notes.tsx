@@ -1,10 +1,10 @@
-import type { Shape } from '../../../domain/config/schema/field';
-import { supportsRelease } from '../../../domain/config/schema/release';
-import { joinSentences } from '../../../text/locale';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { useFormFrame } from './frame';
-import { fieldOf, keyOfPath } from './path';
-import { problemsAt, type ShownProblem } from './problems';
+import type { Shape } from '#domain/config/schema/field.ts';
+import { supportsRelease } from '#domain/config/schema/release.ts';
+import { joinSentences } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useFormFrame } from './frame.tsx';
+import { fieldOf, keyOfPath } from './path.ts';
+import { problemsAt, type ShownProblem } from './problems.ts';
 
 /** The data needed to render the control at one path of the form. */
 export interface FormFieldSlot {

@@ -1,8 +1,8 @@
-import type { ProblemParameter } from '../../../domain/config/schema/problem';
-import { formatBytes, formatCount } from '../../../text/format';
-import { formatList, formatNumber } from '../../../text/locale';
-import { fullName } from '../../../text/name-label';
-import type { MessageValues } from '../../../ui/translate';
+import type { ProblemParameter } from '#domain/config/schema/problem.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { formatList, formatNumber } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import type { MessageValues } from '#ui/translate.ts';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;

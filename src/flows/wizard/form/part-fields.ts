@@ -1,4 +1,4 @@
-import type { PartName } from '../../../domain/config/schema/field';
+import type { PartName } from '#domain/config/schema/field.ts';
 
 /** The nested fields of a stream configuration. A test checks them against the catalogue. */
 export const partFields = [

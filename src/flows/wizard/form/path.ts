@@ -1,6 +1,6 @@
-import type { Shape, Shapes } from '../../../domain/config/schema/field';
-import type { Translate } from '../../../ui/translate';
-import type { FormTexts } from './form-texts';
+import type { Shape, Shapes } from '#domain/config/schema/field.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from './form-texts.ts';
 
 /** Returns the catalogue field that a dotted path starts with. */
 export function fieldOf(path: string): string {

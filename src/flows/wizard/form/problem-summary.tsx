@@ -1,8 +1,8 @@
-import { joinFacts } from '../../../text/locale';
-import { Mark } from '../../../ui/mark';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import type { ShownProblem } from './problems';
+import { joinFacts } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import type { ShownProblem } from './problems.ts';
 
 interface ProblemSummaryProps {
   readonly problems: readonly ShownProblem[];

@@ -1,12 +1,12 @@
 import { beforeAll, expect, it } from 'vitest';
-import { streamName } from '../../../domain/base/ids';
-import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
-import { validateStream } from '../../../domain/config/stream/validate';
-import { source } from '../../../testing/asset-config/sources';
-import { englishTranslator } from '../../../testing/messages';
-import type { Translate } from '../../../ui/translate';
-import { streamFormTexts } from '../stream/stream-form-text';
-import { shownProblems } from './problems';
+import { streamName } from '#domain/base/ids.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { validateStream } from '#domain/config/stream/validate.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import type { Translate } from '#ui/translate.ts';
+import { streamFormTexts } from '#flows/wizard/stream/stream-form-text.ts';
+import { shownProblems } from './problems.ts';
 
 let t: Translate;
 beforeAll(async () => {

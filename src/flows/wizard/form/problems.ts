@@ -1,10 +1,10 @@
-import type { DraftFault } from '../../../domain/config/form/draft';
-import type { Shapes } from '../../../domain/config/schema/field';
-import type { ProblemParameter } from '../../../domain/config/schema/problem';
-import { joinSentences } from '../../../text/locale';
-import type { Translate } from '../../../ui/translate';
-import type { FormTexts } from './form-texts';
-import { labelOfPath } from './path';
+import type { DraftFault } from '#domain/config/form/draft.ts';
+import type { Shapes } from '#domain/config/schema/field.ts';
+import type { ProblemParameter } from '#domain/config/schema/problem.ts';
+import { joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from './form-texts.ts';
+import { labelOfPath } from './path.ts';
 
 /** An error or warning, ready for display. */
 export interface ShownProblem {

@@ -1,5 +1,5 @@
-import { approximate, type Count } from '../../../domain/base/count';
-import { wordsOf } from '../../../domain/config/form/draft';
+import { approximate, type Count } from '#domain/base/count.ts';
+import { wordsOf } from '#domain/config/form/draft.ts';
 import {
   bytesText,
   durationText,
@@ -7,10 +7,10 @@ import {
   parseCount,
   parseDuration,
   parseTimestamp,
-} from '../../../domain/config/form/units';
-import type { Shape } from '../../../domain/config/schema/field';
-import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '../../../text/format';
-import { formatList, joinFacts } from '../../../text/locale';
+} from '#domain/config/form/units.ts';
+import type { Shape } from '#domain/config/schema/field.ts';
+import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '#text/format.ts';
+import { formatList, joinFacts } from '#text/locale.ts';
 
 /** Formats the input as it was parsed; `null` if it is invalid or would read the same. */
 export function readBack(shape: Shape, typed: string): string | null {

@@ -1,10 +1,10 @@
 import { useId } from 'react';
-import { literal } from '../../../text/literal';
-import { TextArea, TextField } from '../../../ui/field';
-import { useTranslation } from '../../../ui/translate';
-import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type FormFieldSlot } from './notes';
-import { textOf, useDraft } from './use-draft';
+import { literal } from '#text/literal.ts';
+import { TextArea, TextField } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useFormFrame } from './frame.tsx';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes.tsx';
+import { textOf, useDraft } from './use-draft.ts';
 
 /** A name, free text or a single subject. */
 export function TextControl(place: FormFieldSlot) {

@@ -2,11 +2,11 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { FormProvider, useForm } from 'react-hook-form';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { Limit } from '../../../domain/base/count';
-import { streamFields } from '../../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../../testing/messages';
-import { FormFrameProvider, type FormFrame } from './frame';
-import { UnitControl } from './unit-control';
+import type { Limit } from '#domain/base/count.ts';
+import { streamFields } from '#domain/config/stream/fields.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { FormFrameProvider, type FormFrame } from './frame.tsx';
+import { UnitControl } from './unit-control.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

@@ -1,11 +1,11 @@
-import type { Limit } from '../../../domain/base/count';
-import type { Shape } from '../../../domain/config/schema/field';
-import { TextField } from '../../../ui/field';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type FormFieldSlot } from './notes';
-import { formatServerDefault, readBack } from './read-back';
-import { textOf, useDraft } from './use-draft';
+import type { Limit } from '#domain/base/count.ts';
+import type { Shape } from '#domain/config/schema/field.ts';
+import { TextField } from '#ui/field.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { useFormFrame } from './frame.tsx';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes.tsx';
+import { formatServerDefault, readBack } from './read-back.ts';
+import { textOf, useDraft } from './use-draft.ts';
 
 /** Input for a number with a unit. Shows how the input was parsed. */
 export function UnitControl(place: FormFieldSlot) {

@@ -1,5 +1,5 @@
 import { useController, useFormContext, useWatch } from 'react-hook-form';
-import type { Draft } from '../../../domain/config/form/draft';
+import type { Draft } from '#domain/config/form/draft.ts';
 
 /** A form value and its setter. */
 export interface DraftValue {

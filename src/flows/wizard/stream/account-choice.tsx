@@ -1,7 +1,7 @@
-import type { ClusterRow } from '../../../contract/features/cluster';
-import { literal } from '../../../text/literal';
-import { Select } from '../../../ui/field';
-import { useTranslation } from '../../../ui/translate';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { literal } from '#text/literal.ts';
+import { Select } from '#ui/field.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface AccountChoiceProps {
   readonly cluster: ClusterRow;

@@ -1,21 +1,21 @@
 import { useMemo } from 'react';
-import type { StreamConfigResult } from '../../../domain/account/queries';
-import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
-import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
-import { useCluster } from '../../../state/cluster/use-rows';
-import type { DraftKeys } from '../../../state/stored/saved-drafts';
-import { literal } from '../../../text/literal';
-import { fullName } from '../../../text/name-label';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { createSearch } from '../search';
-import { useNewForm } from '../use-new-form';
-import { usePlaceSearch } from '../use-place-search';
-import { WithDraftKeys } from '../with-draft-keys';
-import { WithInitialData } from '../with-initial-data';
-import { InAccount, type AccountStart } from './in-account';
-import { StreamStart } from './stream-start';
-import { StreamWizard } from './stream-wizard';
+import type { StreamConfigResult } from '#domain/account/queries.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import type { DraftKeys } from '#state/stored/saved-drafts.ts';
+import { literal } from '#text/literal.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { createSearch } from '#flows/wizard/search.ts';
+import { useNewForm } from '#flows/wizard/use-new-form.ts';
+import { usePlaceSearch } from '#flows/wizard/use-place-search.ts';
+import { WithDraftKeys } from '#flows/wizard/with-draft-keys.tsx';
+import { WithInitialData } from '#flows/wizard/with-initial-data.tsx';
+import { InAccount, type AccountStart } from './in-account.tsx';
+import { StreamStart } from './stream-start.tsx';
+import { StreamWizard } from './stream-wizard.tsx';
 
 /** Creates a stream: `/c/$cluster/create/stream?account=…&step=…`. With `from`, duplicates that stream. */
 export function CreateStream() {

@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { minute } from '../../../domain/config/schema/duration';
-import { streamConfig, type StreamConfig } from '../../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../../testing/messages';
-import { Estimates } from './estimates';
+import { minute } from '#domain/config/schema/duration.ts';
+import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { loadEnglishMessages } from '#testing/messages.ts';
+import { Estimates } from './estimates.tsx';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);

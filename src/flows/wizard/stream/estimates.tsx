@@ -1,17 +1,17 @@
 import { useState } from 'react';
-import { approximate } from '../../../domain/base/count';
-import { freeBytes } from '../../../domain/cluster/placement/constraints';
-import { estimateStorage, type StorageEstimate } from '../../../domain/config/form/estimate';
-import { parseBytes, parseCount } from '../../../domain/config/form/units';
-import type { StreamContext } from '../../../domain/config/stream/context';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { previewPlacement } from '../../../domain/config/stream/placement-preview';
-import { formatBytes, formatDuration, unknownText } from '../../../text/format';
-import { joinFacts } from '../../../text/locale';
-import { TextField } from '../../../ui/field';
-import { KeyValues } from '../../../ui/key-values';
-import { Panel } from '../../../ui/panel';
-import { useTranslation, type Translate } from '../../../ui/translate';
+import { approximate } from '#domain/base/count.ts';
+import { freeBytes } from '#domain/cluster/placement/constraints.ts';
+import { estimateStorage, type StorageEstimate } from '#domain/config/form/estimate.ts';
+import { parseBytes, parseCount } from '#domain/config/form/units.ts';
+import type { StreamContext } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { previewPlacement } from '#domain/config/stream/placement-preview.ts';
+import { formatBytes, formatDuration, unknownText } from '#text/format.ts';
+import { joinFacts } from '#text/locale.ts';
+import { TextField } from '#ui/field.tsx';
+import { KeyValues } from '#ui/key-values.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
 
 interface EstimatesProps {
   readonly config: StreamConfig;

@@ -1,9 +1,9 @@
-import { CopyRisks, editing, type EditedField } from '../../../domain/actions/preconditions/copy-risk';
-import type { StreamKey } from '../../../domain/base/ids';
-import { useServers } from '../../../state/cluster/use-rows';
-import { useStream } from '../../../state/cluster/use-streams';
-import { Notice } from '../../../ui/notice';
-import { useTranslation } from '../../../ui/translate';
+import { CopyRisks, editing, type EditedField } from '#domain/actions/preconditions/copy-risk.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 interface ExportRiskProps {
   readonly stream: StreamKey;

@@ -1,15 +1,15 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { ClusterRow } from '../../../contract/features/cluster';
-import { accountId, domainName } from '../../../domain/base/ids';
-import { useCluster } from '../../../state/cluster/use-rows';
-import { useStreams } from '../../../state/cluster/use-streams';
-import type { KeptDraft } from '../../../state/stored/saved-drafts';
-import { Page } from '../../../ui/page';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { LoadingWizard } from '../with-draft-keys';
-import { AccountChoice } from './account-choice';
-import { useStreamContext, type KnownContext } from './use-stream-context';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import type { KeptDraft } from '#state/stored/saved-drafts.ts';
+import { Page } from '#ui/page.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { LoadingWizard } from '#flows/wizard/with-draft-keys.tsx';
+import { AccountChoice } from './account-choice.tsx';
+import { useStreamContext, type KnownContext } from './use-stream-context.ts';
 
 interface Place {
   readonly account: string;

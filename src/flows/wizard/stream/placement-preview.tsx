@@ -1,16 +1,16 @@
-import { deepEqual } from '../../../domain/base/equality';
-import { freeBytes } from '../../../domain/cluster/placement/constraints';
-import type { PlacementScope, StreamContext } from '../../../domain/config/stream/context';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { previewPlacement, type PlacementCandidate } from '../../../domain/config/stream/placement-preview';
-import { formatBytes } from '../../../text/format';
-import { literal } from '../../../text/literal';
-import { joinFacts, joinSentences } from '../../../text/locale';
-import { Mark } from '../../../ui/mark';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
-import { describeObstacle } from '../../../widgets/placement/explanation-text';
+import { deepEqual } from '#domain/base/equality.ts';
+import { freeBytes } from '#domain/cluster/placement/constraints.ts';
+import type { PlacementScope, StreamContext } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { previewPlacement, type PlacementCandidate } from '#domain/config/stream/placement-preview.ts';
+import { formatBytes } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts, joinSentences } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { describeObstacle } from '#widgets/placement/explanation-text.ts';
 
 interface PlacementPreviewProps {
   readonly config: StreamConfig;

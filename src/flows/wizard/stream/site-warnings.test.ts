@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName } from '../../../domain/base/ids';
-import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
-import type { StreamSourceConfig } from '../../../domain/config/stream/source-fields';
-import { englishTranslator } from '../../../testing/messages';
-import { siteWarnings } from './site-warnings';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { StreamSourceConfig } from '#domain/config/stream/source-fields.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { siteWarnings } from './site-warnings.ts';
 
 const t = await englishTranslator();
 const orders = { account: 'APP', domain: 'edge1', name: 'ORDERS', config: { subjects: ['orders.edge1.>'] } };

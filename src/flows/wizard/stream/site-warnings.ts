@@ -1,10 +1,10 @@
-import { intendedDomain, subjectsTakenTwice } from '../../../domain/cluster/model/upstreams';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
-import type { StreamSourceConfig } from '../../../domain/config/stream/source-fields';
-import { literal } from '../../../text/literal';
-import { formatList } from '../../../text/locale';
-import type { Translate } from '../../../ui/translate';
-import type { KnownContext } from './use-stream-context';
+import { intendedDomain, subjectsTakenTwice } from '#domain/cluster/model/upstreams.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import type { StreamSourceConfig } from '#domain/config/stream/source-fields.ts';
+import { literal } from '#text/literal.ts';
+import { formatList } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { KnownContext } from './use-stream-context.ts';
 
 type Sites = NonNullable<KnownContext['sites']>;
 

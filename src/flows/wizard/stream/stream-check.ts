@@ -1,12 +1,12 @@
-import type { DraftFault } from '../../../domain/config/form/draft';
-import { streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
-import { validateStream } from '../../../domain/config/stream/validate';
-import type { Translate } from '../../../ui/translate';
-import type { FormTexts } from '../form/form-texts';
-import { labelOfPath } from '../form/path';
-import { shownProblems, type ShownProblem } from '../form/problems';
-import { siteWarnings } from './site-warnings';
-import type { KnownContext } from './use-stream-context';
+import type { DraftFault } from '#domain/config/form/draft.ts';
+import { streamFields, type StreamConfig } from '#domain/config/stream/fields.ts';
+import { validateStream } from '#domain/config/stream/validate.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from '#flows/wizard/form/form-texts.ts';
+import { labelOfPath } from '#flows/wizard/form/path.ts';
+import { shownProblems, type ShownProblem } from '#flows/wizard/form/problems.ts';
+import { siteWarnings } from './site-warnings.ts';
+import type { KnownContext } from './use-stream-context.ts';
 
 /** Returns all known problems with the input. */
 export function checkStream(

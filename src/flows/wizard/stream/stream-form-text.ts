@@ -1,10 +1,10 @@
-import { streamFields, type StreamField } from '../../../domain/config/stream/fields';
-import { streamRules, type StreamRule } from '../../../domain/config/stream/rules';
-import { joinSentences } from '../../../text/locale';
-import type { Translate } from '../../../ui/translate';
-import type { FormTexts } from '../form/form-texts';
-import { formatRuleParameters } from '../form/parameter-text';
-import { partField } from '../form/part-fields';
+import { streamFields, type StreamField } from '#domain/config/stream/fields.ts';
+import { streamRules, type StreamRule } from '#domain/config/stream/rules.ts';
+import { joinSentences } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
+import type { FormTexts } from '#flows/wizard/form/form-texts.ts';
+import { formatRuleParameters } from '#flows/wizard/form/parameter-text.ts';
+import { partField } from '#flows/wizard/form/part-fields.ts';
 
 /** Form texts for all stream fields and rules. */
 export function streamFormTexts(t: Translate): FormTexts {

@@ -1,17 +1,17 @@
-import type { StreamConfig, streamFields } from '../../../domain/config/stream/fields';
-import { streamTemplates, type Template, type TemplateName } from '../../../domain/config/stream/templates';
-import { useStreams } from '../../../state/cluster/use-streams';
-import { useClusterKey } from '../../../state/use-page-search';
-import { literal } from '../../../text/literal';
-import { paths } from '../../../text/paths';
-import { ButtonLink } from '../../../ui/button';
-import { Select } from '../../../ui/field';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { useHasOneAccount } from '../../../widgets/one-account';
-import { PastePanel } from '../paste-panel';
-import { TemplateCards } from '../template-cards';
-import type { InitialConfig } from '../wizard-form';
+import type { StreamConfig, streamFields } from '#domain/config/stream/fields.ts';
+import { streamTemplates, type Template, type TemplateName } from '#domain/config/stream/templates.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Select } from '#ui/field.tsx';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { useHasOneAccount } from '#widgets/one-account.ts';
+import { PastePanel } from '#flows/wizard/paste-panel.tsx';
+import { TemplateCards } from '#flows/wizard/template-cards.tsx';
+import type { InitialConfig } from '#flows/wizard/wizard-form.ts';
 
 interface StreamStartProps {
   readonly account: string;

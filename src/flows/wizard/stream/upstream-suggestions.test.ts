@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { streamName } from '../../../domain/base/ids';
-import { streamConfig } from '../../../domain/config/stream/fields';
-import { source } from '../../../testing/asset-config/sources';
-import { upstreamSuggestions } from './upstream-suggestions';
+import { streamName } from '#domain/base/ids.ts';
+import { streamConfig } from '#domain/config/stream/fields.ts';
+import { source } from '#testing/asset-config/sources.ts';
+import { upstreamSuggestions } from './upstream-suggestions.ts';
 
 const streams = ['ORDERS', 'OWN', 'Audit'].map((name) => ({ name: streamName(name), config: streamConfig({ name }) }));
 const external = { api: 'hub.api', deliver: '' };

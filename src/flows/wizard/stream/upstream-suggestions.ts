@@ -1,5 +1,5 @@
-import type { StreamContext } from '../../../domain/config/stream/context';
-import type { StreamConfig } from '../../../domain/config/stream/fields';
+import type { StreamContext } from '#domain/config/stream/context.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
 
 /**
  * Returns the account's streams that can be the upstream of the mirror or source at `path`. Empty for an external

@@ -1,18 +1,18 @@
 import { useMemo, useState } from 'react';
-import type { AccountId, DomainName } from '../../../domain/base/ids';
-import { lowestVersion, versionsIn, type ServerVersions } from '../../../domain/base/version';
-import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
-import { placementContext } from '../../../domain/cluster/placement/constraints';
-import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
-import { suggestedReplicas } from '../../../domain/config/stream/suggested-replicas';
-import { useAccountQuery, type AccountQueryResult } from '../../../state/account/use-account-query';
-import { useServers } from '../../../state/cluster/use-rows';
-import { useStatus } from '../../../state/engine/use-engine-state';
-import { useRows } from '../../../state/engine/use-topic';
-import { useTenant } from '../../../state/sign-in/use-tenant';
-import { withLabel } from '../../../text/locale';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { failureReasonText } from '../failure-reason';
+import type { AccountId, DomainName } from '#domain/base/ids.ts';
+import { lowestVersion, versionsIn, type ServerVersions } from '#domain/base/version.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { placementContext } from '#domain/cluster/placement/constraints.ts';
+import type { EditedStream, PlacementScope, StreamContext } from '#domain/config/stream/context.ts';
+import { suggestedReplicas } from '#domain/config/stream/suggested-replicas.ts';
+import { useAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useStatus } from '#state/engine/use-engine-state.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useTenant } from '#state/sign-in/use-tenant.ts';
+import { withLabel } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { failureReasonText } from '#flows/wizard/failure-reason.ts';
 
 /** In ms. Another user may create a stream in the meantime. */
 const refreshIntervalMs = 30_000;

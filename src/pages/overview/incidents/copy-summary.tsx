@@ -1,15 +1,15 @@
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
-import type { Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useCluster } from '../../../state/cluster/use-rows';
-import { useFrame } from '../../../state/frame';
-import { useClusterKey } from '../../../state/use-page-search';
-import { paths } from '../../../text/paths';
-import { Button } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { currentTime } from '../../../ui/use-now';
-import { incidentMarkdown } from '../../../widgets/findings/incident-markdown';
-import { useIsProviders } from './use-is-providers';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useFrame } from '#state/frame.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { Button } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { currentTime } from '#ui/use-now.ts';
+import { incidentMarkdown } from '#widgets/findings/incident-markdown.ts';
+import { useIsProviders } from './use-is-providers.ts';
 
 /** Copies an incident as Markdown. Without clipboard access (plain HTTP, most frames), it shows the text, selected. */
 export function CopySummary({ incident, isLive }: { readonly incident: Incident; readonly isLive: boolean }) {

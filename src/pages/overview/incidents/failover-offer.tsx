@@ -1,13 +1,13 @@
-import { streamPlace } from '../../../domain/base/ids';
-import { isStopped } from '../../../domain/cluster/balance/copies/copy-balance';
-import type { Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useCopies } from '../../../state/cluster/use-copies';
-import { useStreams } from '../../../state/cluster/use-streams';
-import { useFlows } from '../../../state/flows';
-import { fullName } from '../../../text/name-label';
-import { useTranslation } from '../../../ui/translate';
-import { describeFailoverLoss } from '../../../widgets/handovers/handover-text';
-import { Section } from './section';
+import { streamPlace } from '#domain/base/ids.ts';
+import { isStopped } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { useCopies } from '#state/cluster/use-copies.ts';
+import { useStreams } from '#state/cluster/use-streams.ts';
+import { useFlows } from '#state/flows.tsx';
+import { fullName } from '#text/name-label.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { describeFailoverLoss } from '#widgets/handovers/handover-text.ts';
+import { Section } from './section.tsx';
 
 /** A site may have hundreds of mirrors. The others are under *Flows between sites*. */
 const maxShown = 10;

@@ -1,20 +1,20 @@
 import { Ban, Check } from 'lucide-react';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { isLossCode } from '../../../domain/cluster/losses/loss';
-import { useFlows } from '../../../state/flows';
-import { describeFinding, guideSteps } from '../../../text/findings/finding-text';
-import { joinSentences } from '../../../text/locale';
-import { useTranslation } from '../../../ui/translate';
-import { describeCause } from '../../../widgets/findings/cause-text';
-import { FailoverOffer } from './failover-offer';
-import { ImpactList } from './impact-list';
-import { LossList } from './loss-list';
-import { RecoveryList } from './recovery-list';
-import { Section } from './section';
-import { StepList } from './step-list';
-import { SubjectLinks } from './subject-links';
-import { useIsProviders } from './use-is-providers';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { isLossCode } from '#domain/cluster/losses/loss.ts';
+import { useFlows } from '#state/flows.tsx';
+import { describeFinding, guideSteps } from '#text/findings/finding-text.ts';
+import { joinSentences } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { describeCause } from '#widgets/findings/cause-text.ts';
+import { FailoverOffer } from './failover-offer.tsx';
+import { ImpactList } from './impact-list.tsx';
+import { LossList } from './loss-list.tsx';
+import { RecoveryList } from './recovery-list.tsx';
+import { Section } from './section.tsx';
+import { StepList } from './step-list.tsx';
+import { SubjectLinks } from './subject-links.tsx';
+import { useIsProviders } from './use-is-providers.ts';
 
 interface GuideSectionsProps {
   readonly incident: Incident;

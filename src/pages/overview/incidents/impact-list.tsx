@@ -1,11 +1,11 @@
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import { findingHeadline } from '../../../text/findings/finding-text';
-import { Mark } from '../../../ui/mark';
-import { useTranslation } from '../../../ui/translate';
-import { findingTone } from '../../../widgets/findings/incident-text';
-import { SubjectLinks } from './subject-links';
-import { useGuideHref } from './use-guide-href';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { findingHeadline } from '#text/findings/finding-text.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { findingTone } from '#widgets/findings/incident-text.ts';
+import { SubjectLinks } from './subject-links.tsx';
+import { useGuideHref } from './use-guide-href.ts';
 
 interface ImpactListProps {
   readonly incident: string;

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { isIntended, isSetAside, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
-import { searchChoice, usePageSearch } from '../../../state/use-page-search';
-import { useTranslation } from '../../../ui/translate';
-import { IncidentRows, type IncidentRowsProps } from './incident-rows';
-import { IntentList } from './intent-list';
+import { isIntended, isSetAside, type ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
+import { searchChoice, usePageSearch } from '#state/use-page-search.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { IncidentRows, type IncidentRowsProps } from './incident-rows.tsx';
+import { IntentList } from './intent-list.tsx';
 
 const frame = '@container rounded-panel border border-line bg-panel';
 

@@ -1,19 +1,19 @@
 import { clsx } from 'clsx';
 import { Ban, ChevronRight } from 'lucide-react';
-import { compareSeverity } from '../../../domain/cluster/diagnosis/finding';
-import { isSetAside, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { timesOf } from '../../../domain/cluster/diagnosis/outage-times';
-import { describeFinding } from '../../../text/findings/finding-text';
-import { formatAge } from '../../../text/format';
-import { formatMoment } from '../../../text/locale';
-import { ButtonLink } from '../../../ui/button';
-import { Mark } from '../../../ui/mark';
-import { Message } from '../../../ui/message';
-import { useTranslation } from '../../../ui/translate';
-import { Age } from '../../../widgets/age';
-import { incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
-import { useGuideHref } from './use-guide-href';
-import { useIsProviders } from './use-is-providers';
+import { compareSeverity } from '#domain/cluster/diagnosis/finding.ts';
+import { isSetAside, leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { timesOf } from '#domain/cluster/diagnosis/outage-times.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { formatAge } from '#text/format.ts';
+import { formatMoment } from '#text/locale.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { Message } from '#ui/message.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { incidentTone, summariseIncident, triageText } from '#widgets/findings/incident-text.ts';
+import { useGuideHref } from './use-guide-href.ts';
+import { useIsProviders } from './use-is-providers.ts';
 
 export interface IncidentRowsProps {
   readonly incidents: readonly Incident[];

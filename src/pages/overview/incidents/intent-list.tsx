@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { FindingIntent } from '../../../domain/cluster/diagnosis/intent';
-import { useRows } from '../../../state/engine/use-topic';
-import { useFlows } from '../../../state/flows';
-import { useMay } from '../../../state/sign-in/use-person';
-import { intentTitle } from '../../../text/findings/finding-text';
-import { joinSentences } from '../../../text/locale';
-import { useTranslation } from '../../../ui/translate';
-import { triageText } from '../../../widgets/findings/incident-text';
+import type { FindingIntent } from '#domain/cluster/diagnosis/intent.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { intentTitle } from '#text/findings/finding-text.ts';
+import { joinSentences } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { triageText } from '#widgets/findings/incident-text.ts';
 
 /** All that is marked as intended, newest first, whether or not it is found at the moment. */
 export function IntentList({ className }: { readonly className: string }) {

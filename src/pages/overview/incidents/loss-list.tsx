@@ -1,19 +1,19 @@
 import { useMemo, useState } from 'react';
-import { lossFindingId, lossId, type Loss } from '../../../domain/cluster/losses/loss';
-import { useOnlyAccount } from '../../../state/account/use-only-account';
-import { useRows } from '../../../state/engine/use-topic';
-import { useMay } from '../../../state/sign-in/use-person';
-import { formatBytes, formatCount } from '../../../text/format';
-import { formatMoment } from '../../../text/locale';
-import { Button } from '../../../ui/button';
-import type { Column } from '../../../ui/data-table/column';
-import { DataTable } from '../../../ui/data-table/data-table';
-import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
-import { Dialog } from '../../../ui/dialog';
-import { EmptyState } from '../../../ui/empty-state';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { exportedTime } from '../../../widgets/exported';
-import { nameCell } from '../../../widgets/name-cell';
+import { lossFindingId, lossId, type Loss } from '#domain/cluster/losses/loss.ts';
+import { useOnlyAccount } from '#state/account/use-only-account.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
+import { formatBytes, formatCount } from '#text/format.ts';
+import { formatMoment } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import type { Column } from '#ui/data-table/column.ts';
+import { DataTable } from '#ui/data-table/data-table.tsx';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { Dialog } from '#ui/dialog.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { exportedTime } from '#widgets/exported.ts';
+import { nameCell } from '#widgets/name-cell.tsx';
 
 /** Opens the streams of a finding about a loss, each with what it held. */
 export function LossList({ finding }: { readonly finding: string }) {

@@ -1,10 +1,10 @@
-import { rebuildOf } from '../../../domain/actions/commands/rebuild';
-import type { StreamKey } from '../../../domain/base/ids';
-import { useStream } from '../../../state/cluster/use-streams';
-import { useFlows } from '../../../state/flows';
-import { literal } from '../../../text/literal';
-import { withLabel } from '../../../text/locale';
-import { useTranslation } from '../../../ui/translate';
+import { rebuildOf } from '#domain/actions/commands/rebuild.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useFlows } from '#state/flows.tsx';
+import { literal } from '#text/literal.ts';
+import { withLabel } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Opens the repair of a stream's replicas. */
 export function RebuildButton({ stream, isNamed }: { readonly stream: StreamKey; readonly isNamed: boolean }) {

@@ -1,8 +1,8 @@
-import type { Incident } from '../../../domain/cluster/diagnosis/incident';
-import { formatCount } from '../../../text/format';
-import { Mark } from '../../../ui/mark';
-import { useTranslation } from '../../../ui/translate';
-import { recoveryChecks } from '../../../widgets/findings/recovery-checks';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { formatCount } from '#text/format.ts';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { recoveryChecks } from '#widgets/findings/recovery-checks.ts';
 
 /** What has to be true before an incident is resolved, and how much of it is. */
 export function RecoveryList({ incident, isLive }: { readonly incident: Incident; readonly isLive: boolean }) {

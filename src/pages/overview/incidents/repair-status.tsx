@@ -1,14 +1,14 @@
-import type { Incident } from '../../../domain/cluster/diagnosis/incident';
-import { repairEffect, type RepairEffect } from '../../../domain/cluster/diagnosis/repair-effect';
-import { useIncidents } from '../../../state/cluster/use-incidents';
-import { useCluster } from '../../../state/cluster/use-rows';
-import { useClusterKey } from '../../../state/use-page-search';
-import { describeFinding } from '../../../text/findings/finding-text';
-import { formatClock } from '../../../text/locale';
-import { Mark } from '../../../ui/mark';
-import type { Tone } from '../../../ui/tone';
-import { useTranslation } from '../../../ui/translate';
-import { useRepair } from './use-repair';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { repairEffect, type RepairEffect } from '#domain/cluster/diagnosis/repair-effect.ts';
+import { useIncidents } from '#state/cluster/use-incidents.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { formatClock } from '#text/locale.ts';
+import { Mark } from '#ui/mark.tsx';
+import type { Tone } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useRepair } from './use-repair.ts';
 
 const tones: Readonly<Record<RepairEffect | 'unknown', Tone>> = {
   waiting: 'busy',

@@ -1,10 +1,10 @@
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import { expectedCodes } from '../../../domain/cluster/diagnosis/expected/codes';
-import type { Finding, FindingSubject } from '../../../domain/cluster/diagnosis/finding';
-import { useClusterKey } from '../../../state/use-page-search';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { expectedCodes } from '#domain/cluster/diagnosis/expected/codes.ts';
+import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
 
 /** The filter of the stream list that shows all streams of a finding. */
 const healths: Readonly<Partial<Record<FindingCode, string>>> = {

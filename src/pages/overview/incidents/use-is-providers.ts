@@ -1,5 +1,5 @@
-import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useHasProvider } from '../../../state/sign-in/use-tenant';
+import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { useHasProvider } from '#state/sign-in/use-tenant.ts';
 
 /** Whether this page is a tenant's, and the incident is one that only whoever runs the cluster can repair. */
 export function useIsProviders(incident: Incident): boolean {

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { localMs } from '../../../domain/base/time';
-import { ok } from '../../../lib/result';
-import { announceAction } from '../../../state/actions/own-actions';
-import { aFinding, anIncident, aStream } from '../../../testing/incidents';
-import { useRepair } from './use-repair';
+import { localMs } from '#domain/base/time.ts';
+import { ok } from '#lib/result.ts';
+import { announceAction } from '#state/actions/own-actions.ts';
+import { aFinding, anIncident, aStream } from '#testing/incidents.ts';
+import { useRepair } from './use-repair.ts';
 
 afterEach(cleanup);
 

@@ -1,15 +1,15 @@
 import { useEffect, useEffectEvent } from 'react';
-import type { Command } from '../../../domain/actions/commands/command';
-import { subjectOf } from '../../../domain/actions/commands/subject';
-import { deepEqual } from '../../../domain/base/equality';
-import { localMs } from '../../../domain/base/time';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../../domain/cluster/diagnosis/incident';
-import type { Repair } from '../../../domain/cluster/diagnosis/repair-effect';
-import { setLatestRepair, useLatestRepair } from '../../../state/actions/latest-repairs';
-import { watchOwnActions, type ActionWatcher } from '../../../state/actions/own-actions';
-import { guides } from '../../../text/findings/guides/guides';
-import { currentTime } from '../../../ui/use-now';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { deepEqual } from '#domain/base/equality.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
+import type { Repair } from '#domain/cluster/diagnosis/repair-effect.ts';
+import { setLatestRepair, useLatestRepair } from '#state/actions/latest-repairs.ts';
+import { watchOwnActions, type ActionWatcher } from '#state/actions/own-actions.ts';
+import { guides } from '#text/findings/guides/guides.ts';
+import { currentTime } from '#ui/use-now.ts';
 
 /** The latest repair that this page has carried out, of those that an incident's guides offer. */
 export function useRepair(cluster: string, incident: Incident): Repair | undefined {

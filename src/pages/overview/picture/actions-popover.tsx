@@ -1,7 +1,7 @@
 import { Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Button } from '../../../ui/button';
-import { Popover } from '../../../ui/popover';
+import { Button } from '#ui/button.tsx';
+import { Popover } from '#ui/popover.tsx';
 
 /** The buttons of a server's or meta group's own page. Their code is loaded only when it is opened. */
 export function ActionsPopover({ label, children }: { readonly label: string; readonly children: ReactNode }) {

@@ -1,17 +1,17 @@
 import { clsx } from 'clsx';
 import { useMemo } from 'react';
-import type { ServerLag } from '../../../domain/cluster/lag/server-lag';
-import { placeServers, type PlacedZone } from '../../../domain/cluster/meta/places';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../../domain/cluster/model/presence';
-import { useServerLag } from '../../../state/cluster/use-lag';
-import { useTranslation } from '../../../ui/translate';
-import { SquaresLegend } from '../../../widgets/cluster-picture/replica-squares';
-import { zoneNames } from '../../../widgets/cluster-picture/server-texts';
-import { replicasPerSquare } from '../../../widgets/cluster-picture/squares';
-import { Name } from '../../../widgets/name';
-import { MetaLine } from './meta-line';
-import { CompactServerCard, PeerCard, ServerCard, type CardStyle } from './server-card';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import { placeServers, type PlacedZone } from '#domain/cluster/meta/places.ts';
+import type { MetaGroup, MetaPeer, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { useServerLag } from '#state/cluster/use-lag.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { SquaresLegend } from '#widgets/cluster-picture/replica-squares.tsx';
+import { zoneNames } from '#widgets/cluster-picture/server-texts.ts';
+import { replicasPerSquare } from '#widgets/cluster-picture/squares.ts';
+import { Name } from '#widgets/name.tsx';
+import { MetaLine } from './meta-line.tsx';
+import { CompactServerCard, PeerCard, ServerCard, type CardStyle } from './server-card.tsx';
 
 interface ClusterPictureProps {
   readonly servers: readonly ServerModel[];

@@ -1,18 +1,18 @@
-import type { LeaderSpan } from '../../../domain/cluster/meta/leader-history';
-import type { MetaGroup } from '../../../domain/cluster/model/cluster-model';
-import { useLeaderships } from '../../../state/cluster/use-periods';
-import { useFlows } from '../../../state/flows';
-import { useClusterKey } from '../../../state/use-page-search';
-import { formatDuration } from '../../../text/format';
-import { literal } from '../../../text/literal';
-import { joinFacts } from '../../../text/locale';
-import { fullName } from '../../../text/name-label';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { useNow } from '../../../ui/use-now';
-import { formatWhen } from '../../../widgets/days';
-import { MetaLeader } from '../../../widgets/meta/leader';
-import { ActionsPopover } from './actions-popover';
+import type { LeaderSpan } from '#domain/cluster/meta/leader-history.ts';
+import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { useLeaderships } from '#state/cluster/use-periods.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatDuration } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { MetaLeader } from '#widgets/meta/leader.tsx';
+import { ActionsPopover } from './actions-popover.tsx';
 
 /** A meta group's leader, its quorum and its latest election. */
 export function MetaLine({ meta }: { readonly meta: MetaGroup }) {

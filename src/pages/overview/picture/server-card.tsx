@@ -1,25 +1,25 @@
 import { clsx } from 'clsx';
-import type { ServerLag } from '../../../domain/cluster/lag/server-lag';
-import type { PlacedServer } from '../../../domain/cluster/meta/places';
-import type { MetaPeer, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { isNotResponding } from '../../../domain/cluster/model/presence';
-import { useFlows } from '../../../state/flows';
-import { useLevel } from '../../../state/sign-in/use-level';
-import { useClusterKey } from '../../../state/use-page-search';
-import { literal } from '../../../text/literal';
-import { paths } from '../../../text/paths';
-import { Mark } from '../../../ui/mark';
-import { toneText } from '../../../ui/tone';
-import { useTranslation } from '../../../ui/translate';
-import { ReplicaSquares } from '../../../widgets/cluster-picture/replica-squares';
-import { holdingsText, lagLine, roleLine, type PictureLine } from '../../../widgets/cluster-picture/server-texts';
-import { squaresOf } from '../../../widgets/cluster-picture/squares';
-import { Crown } from '../../../widgets/crown';
-import { serverAttributes } from '../../../widgets/data-attributes';
-import { Name } from '../../../widgets/name';
-import { isUnremarkable, peerMark, PresenceLabel, presenceTextClass } from '../../../widgets/presence';
-import { provenanceLabel } from '../../../widgets/provenance';
-import { ActionsPopover } from './actions-popover';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import type { PlacedServer } from '#domain/cluster/meta/places.ts';
+import type { MetaPeer, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { useFlows } from '#state/flows.tsx';
+import { useLevel } from '#state/sign-in/use-level.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { ReplicaSquares } from '#widgets/cluster-picture/replica-squares.tsx';
+import { holdingsText, lagLine, roleLine, type PictureLine } from '#widgets/cluster-picture/server-texts.ts';
+import { squaresOf } from '#widgets/cluster-picture/squares.ts';
+import { Crown } from '#widgets/crown.tsx';
+import { serverAttributes } from '#widgets/data-attributes.ts';
+import { Name } from '#widgets/name.tsx';
+import { isUnremarkable, peerMark, PresenceLabel, presenceTextClass } from '#widgets/presence.tsx';
+import { provenanceLabel } from '#widgets/provenance.ts';
+import { ActionsPopover } from './actions-popover.tsx';
 
 /** What is the same for all cards of a picture. */
 export interface CardStyle {

@@ -1,15 +1,15 @@
-import { accountInKey } from '../../../domain/base/ids';
-import type { ConsumerModel } from '../../../domain/cluster/model/cluster-model';
-import { totalOf } from '../../../domain/failures/listing';
-import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
-import { useClusterKey } from '../../../state/use-page-search';
-import { paths } from '../../../text/paths';
-import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
-import { FailureCoverage } from './failure-coverage';
-import { FailureList } from './failure-list';
-import { useLosesFailures, KeepingNotes } from './keeping-notes';
-import { useFailureView } from './use-failure-view';
+import { accountInKey } from '#domain/base/ids.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { totalOf } from '#domain/failures/listing.ts';
+import { useAdvisoryCoverage } from '#state/cluster/use-activity.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { Panel } from '#ui/panel.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { FailureCoverage } from './failure-coverage.tsx';
+import { FailureList } from './failure-list.tsx';
+import { useLosesFailures, KeepingNotes } from './keeping-notes.tsx';
+import { useFailureView } from './use-failure-view.ts';
 /** The failed messages of one consumer. Without any, it shows only if failures would go unnoticed or be removed. */
 export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();

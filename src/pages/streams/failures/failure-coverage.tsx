@@ -1,16 +1,16 @@
-import type { AdvisoryCoverage } from '../../../domain/actions/audit/advisory-coverage';
-import { streamPlace } from '../../../domain/base/ids';
-import { type FailureListing, totalOf } from '../../../domain/failures/listing';
-import { maxFailedMessages } from '../../../domain/failures/retention';
-import { useAccessHref } from '../../../state/account/use-access-href';
-import { useAccountNames } from '../../../state/account/use-account-names';
-import { literal } from '../../../text/literal';
-import { joinSentences, formatMoment, formatList } from '../../../text/locale';
-import { nameList } from '../../../text/name-list';
-import type { Translate } from '../../../text/translator';
-import { Notice } from '../../../ui/notice';
-import { useTranslation } from '../../../ui/translate';
-import { CoverageNotice } from '../../../widgets/activity/coverage-notice';
+import type { AdvisoryCoverage } from '#domain/actions/audit/advisory-coverage.ts';
+import { streamPlace } from '#domain/base/ids.ts';
+import { type FailureListing, totalOf } from '#domain/failures/listing.ts';
+import { maxFailedMessages } from '#domain/failures/retention.ts';
+import { useAccessHref } from '#state/account/use-access-href.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences, formatMoment, formatList } from '#text/locale.ts';
+import { nameList } from '#text/name-list.ts';
+import type { Translate } from '#text/translator.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { CoverageNotice } from '#widgets/activity/coverage-notice.tsx';
 /** So many of the latest are named. */
 const maxNamedGaps = 3;
 

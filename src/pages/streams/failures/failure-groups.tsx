@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
-import { consumerPlace, streamPlace, accountInKey } from '../../../domain/base/ids';
-import type { FailureListing, FailureGrouping } from '../../../domain/failures/listing';
-import type { FailedMessageGroup } from '../../../domain/failures/listing';
-import { useAccountNames } from '../../../state/account/use-account-names';
-import { formatCount } from '../../../text/format';
-import { literal } from '../../../text/literal';
-import type { Translate } from '../../../text/translator';
-import type { Column } from '../../../ui/data-table/column';
-import { type DataTableProps, DataTable } from '../../../ui/data-table/data-table';
-import { useTranslation } from '../../../ui/translate';
-import { When } from '../../../widgets/activity/when';
-import { exportedTime } from '../../../widgets/exported';
-import { describeReason } from '../../../widgets/failure-text';
+import { consumerPlace, streamPlace, accountInKey } from '#domain/base/ids.ts';
+import type { FailureListing, FailureGrouping } from '#domain/failures/listing.ts';
+import type { FailedMessageGroup } from '#domain/failures/listing.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import type { Translate } from '#text/translator.ts';
+import type { Column } from '#ui/data-table/column.ts';
+import { type DataTableProps, DataTable } from '#ui/data-table/data-table.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { When } from '#widgets/activity/when.tsx';
+import { exportedTime } from '#widgets/exported.ts';
+import { describeReason } from '#widgets/failure-text.ts';
 
 export type Narrowing = FailedMessageGroup['by'];
 

@@ -1,14 +1,14 @@
-import { accountInKey } from '../../../domain/base/ids';
-import { type FailureListing, maxListedFailures } from '../../../domain/failures/listing';
-import { useFlows } from '../../../state/flows';
-import { Button } from '../../../ui/button';
-import { EmptyState } from '../../../ui/empty-state';
-import { useTranslation } from '../../../ui/translate';
-import { Age } from '../../../widgets/age';
-import { FailureGroups } from './failure-groups';
-import { FailureTable } from './failure-table';
-import { FailureToolbar } from './failure-toolbar';
-import type { FailureView } from './use-failure-view';
+import { accountInKey } from '#domain/base/ids.ts';
+import { type FailureListing, maxListedFailures } from '#domain/failures/listing.ts';
+import { useFlows } from '#state/flows.tsx';
+import { Button } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { FailureGroups } from './failure-groups.tsx';
+import { FailureTable } from './failure-table.tsx';
+import { FailureToolbar } from './failure-toolbar.tsx';
+import type { FailureView } from './use-failure-view.ts';
 interface FailureListProps {
   readonly view: FailureView;
   readonly listing: FailureListing;

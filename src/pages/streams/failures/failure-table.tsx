@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
-import type { FailureListing } from '../../../domain/failures/listing';
-import type { TrackedMessage } from '../../../domain/failures/tracked-message';
-import { trackedKey, useFailurePreviews } from '../../../state/cluster/use-failures';
-import { useFlows } from '../../../state/flows';
-import { type DataTableProps, DataTable } from '../../../ui/data-table/data-table';
-import { useTranslation } from '../../../ui/translate';
-import { type FailureRow, failureColumns } from './failure-columns';
+import type { FailureListing } from '#domain/failures/listing.ts';
+import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
+import { trackedKey, useFailurePreviews } from '#state/cluster/use-failures.ts';
+import { useFlows } from '#state/flows.tsx';
+import { type DataTableProps, DataTable } from '#ui/data-table/data-table.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { type FailureRow, failureColumns } from './failure-columns.tsx';
 
 const rowKey = ({ message }: FailureRow) => trackedKey(message);
 const rowData = ({ message }: FailureRow) => ({

@@ -1,17 +1,17 @@
 import { X } from 'lucide-react';
-import { failureStates } from '../../../domain/cluster/model/failure-state';
-import { type FailureListing, failureGroupings, totalOf } from '../../../domain/failures/listing';
-import { useFlows } from '../../../state/flows';
-import { formatCount } from '../../../text/format';
-import { shorten } from '../../../text/literal';
-import { withLabel } from '../../../text/locale';
-import { Button } from '../../../ui/button';
-import { Select } from '../../../ui/field';
-import { FilterField } from '../../../ui/filter-field';
-import { Segmented } from '../../../ui/segmented';
-import { useTranslation } from '../../../ui/translate';
-import { describeNarrowing } from './failure-groups';
-import type { FailureView } from './use-failure-view';
+import { failureStates } from '#domain/cluster/model/failure-state.ts';
+import { type FailureListing, failureGroupings, totalOf } from '#domain/failures/listing.ts';
+import { useFlows } from '#state/flows.tsx';
+import { formatCount } from '#text/format.ts';
+import { shorten } from '#text/literal.ts';
+import { withLabel } from '#text/locale.ts';
+import { Button } from '#ui/button.tsx';
+import { Select } from '#ui/field.tsx';
+import { FilterField } from '#ui/filter-field.tsx';
+import { Segmented } from '#ui/segmented.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { describeNarrowing } from './failure-groups.tsx';
+import type { FailureView } from './use-failure-view.ts';
 
 interface FailureToolbarProps {
   readonly view: FailureView;

@@ -1,20 +1,20 @@
 import * as v from 'valibot';
-import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '../../../domain/base/ids';
-import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
-import { useCluster } from '../../../state/cluster/use-rows';
-import { searchText, usePageSearch } from '../../../state/use-page-search';
-import { Button } from '../../../ui/button';
-import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
-import { Notice } from '../../../ui/notice';
-import { Page } from '../../../ui/page';
-import { useTranslation } from '../../../ui/translate';
-import { AccountFilter } from '../../../widgets/account-filter';
-import { describeServiceRefusal } from '../../../widgets/service-refusal';
-import { PlaceLink } from './failure-columns';
-import { coverageStateOf, FailureCoverage } from './failure-coverage';
-import { FailureList } from './failure-list';
-import { KeepingNotes } from './keeping-notes';
-import { type FailureScope, useFailureView } from './use-failure-view';
+import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '#domain/base/ids.ts';
+import { useAdvisoryCoverage } from '#state/cluster/use-activity.ts';
+import { useCluster } from '#state/cluster/use-rows.ts';
+import { searchText, usePageSearch } from '#state/use-page-search.ts';
+import { Button } from '#ui/button.tsx';
+import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { Notice } from '#ui/notice.tsx';
+import { Page } from '#ui/page.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { AccountFilter } from '#widgets/account-filter.tsx';
+import { describeServiceRefusal } from '#widgets/service-refusal.ts';
+import { PlaceLink } from './failure-columns.tsx';
+import { coverageStateOf, FailureCoverage } from './failure-coverage.tsx';
+import { FailureList } from './failure-list.tsx';
+import { KeepingNotes } from './keeping-notes.tsx';
+import { type FailureScope, useFailureView } from './use-failure-view.ts';
 
 const search = v.object({
   account: searchText(''),

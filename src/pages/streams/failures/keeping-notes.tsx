@@ -1,12 +1,12 @@
-import { type StreamKey, streamPlace, accountInKey } from '../../../domain/base/ids';
-import { losesFailedMessages, keepStreamOf } from '../../../domain/failures/keep-stream';
-import type { FailureListing } from '../../../domain/failures/listing';
-import { useServers } from '../../../state/cluster/use-rows';
-import { useStream } from '../../../state/cluster/use-streams';
-import { useFlows } from '../../../state/flows';
-import { fullName } from '../../../text/name-label';
-import { Notice } from '../../../ui/notice';
-import { useTranslation } from '../../../ui/translate';
+import { type StreamKey, streamPlace, accountInKey } from '#domain/base/ids.ts';
+import { losesFailedMessages, keepStreamOf } from '#domain/failures/keep-stream.ts';
+import type { FailureListing } from '#domain/failures/listing.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { useFlows } from '#state/flows.tsx';
+import { fullName } from '#text/name-label.ts';
+import { Notice } from '#ui/notice.tsx';
+import { useTranslation } from '#ui/translate.ts';
 /** Whether the servers soon remove this stream's messages that reach `max_deliver`. */
 export function useLosesFailures(stream: StreamKey): boolean {
   const model = useStream(stream);

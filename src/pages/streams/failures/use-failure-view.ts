@@ -1,11 +1,11 @@
 import { useCallback, useMemo, useState } from 'react';
-import type { DurationMs } from '../../../domain/base/time';
-import { type FailureFilter, type FailureGrouping, allFailures } from '../../../domain/failures/listing';
-import type { TrackedRef } from '../../../domain/failures/tracked-message';
-import { maxSearchTextLength } from '../../../domain/messages/reading/message-search';
-import { useFailures, trackedKey, refOf } from '../../../state/cluster/use-failures';
-import { useThrottled } from '../../../ui/use-throttled';
-import type { Narrowing } from './failure-groups';
+import type { DurationMs } from '#domain/base/time.ts';
+import { type FailureFilter, type FailureGrouping, allFailures } from '#domain/failures/listing.ts';
+import type { TrackedRef } from '#domain/failures/tracked-message.ts';
+import { maxSearchTextLength } from '#domain/messages/reading/message-search.ts';
+import { useFailures, trackedKey, refOf } from '#state/cluster/use-failures.ts';
+import { useThrottled } from '#ui/use-throttled.ts';
+import type { Narrowing } from './failure-groups.tsx';
 
 /** The messages that a list is about, whatever a person narrows it to. */
 export type FailureScope = Partial<Pick<FailureFilter, 'account' | 'stream' | 'consumer' | 'run'>>;

@@ -1,18 +1,18 @@
-import { blockedRange, type BlockedRange } from '../../../domain/messages/reading/blocking-message';
-import { streamPlace, type ConsumerKey, type StreamKey } from '../../../domain/base/ids';
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import { subjectKey } from '../../../domain/cluster/diagnosis/subjects';
-import { useBlockingMessage } from '../../../state/messages/use-blocking-message';
-import { useIncidents } from '../../../state/cluster/use-incidents';
-import { useConsumer } from '../../../state/cluster/use-streams';
-import { useClusterKey } from '../../../state/use-page-search';
-import { formatCount } from '../../../text/format';
-import { literal } from '../../../text/literal';
-import { paths } from '../../../text/paths';
-import { ButtonLink } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
-import { Workers } from './workers';
+import { blockedRange, type BlockedRange } from '#domain/messages/reading/blocking-message.ts';
+import { streamPlace, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { subjectKey } from '#domain/cluster/diagnosis/subjects.ts';
+import { useBlockingMessage } from '#state/messages/use-blocking-message.ts';
+import { useIncidents } from '#state/cluster/use-incidents.ts';
+import { useConsumer } from '#state/cluster/use-streams.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Workers } from './workers.tsx';
 
 const codes: readonly FindingCode[] = ['consumerStalled', 'ackFloorStuck', 'consumerUnbound'];
 

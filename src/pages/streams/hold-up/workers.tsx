@@ -1,17 +1,17 @@
-import { streamPlace } from '../../../domain/base/ids';
-import { groupByApplication, type ClientGroup } from '../../../domain/cluster/model/applications';
-import { allOpenConnections, type Client } from '../../../domain/cluster/model/client-list';
-import type { ConsumerModel } from '../../../domain/cluster/model/cluster-model';
-import { likelyPullers, mismatchedGroups } from '../../../domain/cluster/model/likely-workers';
-import type { ReportedConsumerConfig } from '../../../domain/replies/jsz';
-import { useClients } from '../../../state/cluster/use-usage';
-import { useClusterKey } from '../../../state/use-page-search';
-import { literal } from '../../../text/literal';
-import { formatList, joinFacts } from '../../../text/locale';
-import { paths } from '../../../text/paths';
-import { ButtonLink } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
-import { addressOf, libraryOf } from '../../../widgets/clients/client-rows';
+import { streamPlace } from '#domain/base/ids.ts';
+import { groupByApplication, type ClientGroup } from '#domain/cluster/model/applications.ts';
+import { allOpenConnections, type Client } from '#domain/cluster/model/client-list.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { likelyPullers, mismatchedGroups } from '#domain/cluster/model/likely-workers.ts';
+import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import { useClients } from '#state/cluster/use-usage.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { literal } from '#text/literal.ts';
+import { formatList, joinFacts } from '#text/locale.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { addressOf, libraryOf } from '#widgets/clients/client-rows.ts';
 
 const maxNamed = 3;
 

@@ -1,14 +1,14 @@
-import type { ConsumerModel } from '../../../domain/cluster/model/cluster-model';
-import { consumerStateOf } from '../../../domain/cluster/trends/consumer-list';
-import { consumerStates } from '../../../domain/cluster/trends/consumer-row';
-import { takesAnyOf, type StoringStream } from '../../../domain/config/stream/subject-route';
-import { compareNames } from '../../../lib/compare-names';
-import { useConsumers } from '../../../state/cluster/use-streams';
-import { useClusterKey } from '../../../state/use-page-search';
-import { paths } from '../../../text/paths';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
-import { Status } from '../../../widgets/status';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumerStateOf } from '#domain/cluster/trends/consumer-list.ts';
+import { consumerStates } from '#domain/cluster/trends/consumer-row.ts';
+import { takesAnyOf, type StoringStream } from '#domain/config/stream/subject-route.ts';
+import { compareNames } from '#lib/compare-names.ts';
+import { useConsumers } from '#state/cluster/use-streams.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { Status } from '#widgets/status.tsx';
 
 const maxNamed = 8;
 

@@ -1,9 +1,9 @@
-import type { AccountId } from '../../../domain/base/ids';
-import { toolsFor, useSubjectTools } from '../../../state/live-subjects/use-tools';
-import { useClusterKey } from '../../../state/use-page-search';
-import { paths } from '../../../text/paths';
-import { ButtonLink } from '../../../ui/button';
-import { useTranslation } from '../../../ui/translate';
+import type { AccountId } from '#domain/base/ids.ts';
+import { toolsFor, useSubjectTools } from '#state/live-subjects/use-tools.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
+import { useTranslation } from '#ui/translate.ts';
 
 /** Leads to watching the subject, to a request and to a trace, as far as this page may. */
 export function ToolLinks({ subject, account }: { readonly subject: string; readonly account: AccountId | null }) {

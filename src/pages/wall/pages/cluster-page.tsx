@@ -1,20 +1,20 @@
 import { clsx } from 'clsx';
-import type { ServerLag } from '../../../domain/cluster/lag/server-lag';
-import { placeServers, type PlacedServer } from '../../../domain/cluster/meta/places';
-import { isNotResponding } from '../../../domain/cluster/model/presence';
-import { useServerLag } from '../../../state/cluster/use-lag';
-import { useServers } from '../../../state/cluster/use-rows';
-import { toneText } from '../../../ui/tone';
-import { useTranslation } from '../../../ui/translate';
-import { ReplicaSquares } from '../../../widgets/cluster-picture/replica-squares';
-import { holdingsText, lagLine, roleLine, zoneNames } from '../../../widgets/cluster-picture/server-texts';
-import { replicasPerSquare, squaresOf } from '../../../widgets/cluster-picture/squares';
-import { Name } from '../../../widgets/name';
-import { isUnremarkable, presenceKey } from '../../../widgets/presence';
-import { PagedList } from '../paged-list';
-import { WallMark } from '../wall-mark';
-import { PageLayout, type WallPageProps } from './page-layout';
-import { serversSentences } from './servers-sentences';
+import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
+import { placeServers, type PlacedServer } from '#domain/cluster/meta/places.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { useServerLag } from '#state/cluster/use-lag.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { ReplicaSquares } from '#widgets/cluster-picture/replica-squares.tsx';
+import { holdingsText, lagLine, roleLine, zoneNames } from '#widgets/cluster-picture/server-texts.ts';
+import { replicasPerSquare, squaresOf } from '#widgets/cluster-picture/squares.ts';
+import { Name } from '#widgets/name.tsx';
+import { isUnremarkable, presenceKey } from '#widgets/presence.tsx';
+import { PagedList } from '#pages/wall/paged-list.tsx';
+import { WallMark } from '#pages/wall/wall-mark.tsx';
+import { PageLayout, type WallPageProps } from './page-layout.tsx';
+import { serversSentences } from './servers-sentences.ts';
 
 const serversPerRow = 3;
 /** One row of a card. */

@@ -1,17 +1,17 @@
-import { approximate } from '../../../domain/base/count';
-import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
-import type { ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
-import { useRow } from '../../../state/engine/use-topic';
-import { formatCountParts, joinValueAndUnit } from '../../../text/format';
-import { joinFacts } from '../../../text/locale';
-import { NameScope } from '../../../ui/names/name-scope';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { AccountPrefix } from '../../../widgets/account-prefix';
-import { Name } from '../../../widgets/name';
-import { formatEstimate } from '../../../widgets/trends/forecast-text';
-import { PagedList } from '../paged-list';
-import { WallRow } from '../wall-row';
-import { PageLayout, type WallPageProps } from './page-layout';
+import { approximate } from '#domain/base/count.ts';
+import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import type { ConsumersBehind } from '#domain/cluster/trends/consumers-behind.ts';
+import { useRow } from '#state/engine/use-topic.ts';
+import { formatCountParts, joinValueAndUnit } from '#text/format.ts';
+import { joinFacts } from '#text/locale.ts';
+import { NameScope } from '#ui/names/name-scope.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Name } from '#widgets/name.tsx';
+import { formatEstimate } from '#widgets/trends/forecast-text.ts';
+import { PagedList } from '#pages/wall/paged-list.tsx';
+import { WallRow } from '#pages/wall/wall-row.tsx';
+import { PageLayout, type WallPageProps } from './page-layout.tsx';
 
 export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();

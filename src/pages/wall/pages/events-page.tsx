@@ -1,19 +1,19 @@
 import { useMemo } from 'react';
-import { isRoutine, type ActivityRow } from '../../../domain/actions/audit/activity';
-import type { DurationMs } from '../../../domain/base/time';
-import { useShortPath } from '../../../state/account/use-only-account';
-import { useRows } from '../../../state/engine/use-topic';
-import { formatAge } from '../../../text/format';
-import { NameScope } from '../../../ui/names/name-scope';
-import { toneText } from '../../../ui/tone';
-import { useTranslation } from '../../../ui/translate';
-import { useNow } from '../../../ui/use-now';
-import { eventText, eventTone } from '../../../widgets/activity/activity-text';
-import { formatWhen } from '../../../widgets/days';
-import { Name } from '../../../widgets/name';
-import { PagedList } from '../paged-list';
-import { WallRow } from '../wall-row';
-import { PageLayout } from './page-layout';
+import { isRoutine, type ActivityRow } from '#domain/actions/audit/activity.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { useShortPath } from '#state/account/use-only-account.ts';
+import { useRows } from '#state/engine/use-topic.ts';
+import { formatAge } from '#text/format.ts';
+import { NameScope } from '#ui/names/name-scope.tsx';
+import { toneText } from '#ui/tone.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { useNow } from '#ui/use-now.ts';
+import { eventText, eventTone } from '#widgets/activity/activity-text.ts';
+import { formatWhen } from '#widgets/days.tsx';
+import { Name } from '#widgets/name.tsx';
+import { PagedList } from '#pages/wall/paged-list.tsx';
+import { WallRow } from '#pages/wall/wall-row.tsx';
+import { PageLayout } from './page-layout.tsx';
 
 /** The wall shows the latest; the console has them all. */
 const maxEvents = 12;

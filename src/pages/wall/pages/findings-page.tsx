@@ -1,14 +1,14 @@
-import { isIntended, isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { timesOf } from '../../../domain/cluster/diagnosis/outage-times';
-import { useIncidents } from '../../../state/cluster/use-incidents';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { Age } from '../../../widgets/age';
-import { incidentTone } from '../../../widgets/findings/incident-text';
-import { compareIncidents } from '../attention';
-import { PagedList } from '../paged-list';
-import { WallHeadline } from '../wall-headline';
-import { WallRow } from '../wall-row';
-import { PageLayout, type WallPageProps } from './page-layout';
+import { isIntended, isProblem, leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
+import { timesOf } from '#domain/cluster/diagnosis/outage-times.ts';
+import { useIncidents } from '#state/cluster/use-incidents.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Age } from '#widgets/age.tsx';
+import { incidentTone } from '#widgets/findings/incident-text.ts';
+import { compareIncidents } from '#pages/wall/attention.ts';
+import { PagedList } from '#pages/wall/paged-list.tsx';
+import { WallHeadline } from '#pages/wall/wall-headline.tsx';
+import { WallRow } from '#pages/wall/wall-row.tsx';
+import { PageLayout, type WallPageProps } from './page-layout.tsx';
 
 /** Problems first, then what is muted, accepted, recovering or just resolved, then advice. */
 export function FindingsPage({ cluster: { problems, summary } }: WallPageProps) {

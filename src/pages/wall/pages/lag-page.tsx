@@ -1,14 +1,14 @@
-import { approximate } from '../../../domain/base/count';
-import type { LagBoard, LagRow } from '../../../domain/cluster/lag/lag-model';
-import { useLagBoard } from '../../../state/cluster/use-lag';
-import { NameScope } from '../../../ui/names/name-scope';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { AccountPrefix } from '../../../widgets/account-prefix';
-import { Name } from '../../../widgets/name';
-import { streamNames } from '../../../widgets/stream-names';
-import { PagedList } from '../paged-list';
-import { WallRow } from '../wall-row';
-import { PageLayout, type WallPageProps } from './page-layout';
+import { approximate } from '#domain/base/count.ts';
+import type { LagBoard, LagRow } from '#domain/cluster/lag/lag-model.ts';
+import { useLagBoard } from '#state/cluster/use-lag.ts';
+import { NameScope } from '#ui/names/name-scope.tsx';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { AccountPrefix } from '#widgets/account-prefix.tsx';
+import { Name } from '#widgets/name.tsx';
+import { streamNames } from '#widgets/stream-names.tsx';
+import { PagedList } from '#pages/wall/paged-list.tsx';
+import { WallRow } from '#pages/wall/wall-row.tsx';
+import { PageLayout, type WallPageProps } from './page-layout.tsx';
 
 export function LagPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();

@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { ClusterRow } from '../../../contract/features/cluster';
-import { useTranslation } from '../../../ui/translate';
-import type { OverviewHeadline } from '../../../text/overview-headline';
-import type { WallPage } from '../../../widgets/wall/wall-settings';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import { useTranslation } from '#ui/translate.ts';
+import type { OverviewHeadline } from '#text/overview-headline.ts';
+import type { WallPage } from '#widgets/wall/wall-settings.ts';
 
 export interface WallPageProps {
   readonly cluster: ClusterRow;

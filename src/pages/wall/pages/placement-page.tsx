@@ -1,10 +1,10 @@
-import { useServers } from '../../../state/cluster/use-rows';
-import { unknownText } from '../../../text/format';
-import { joinFacts, joinSentences } from '../../../text/locale';
-import { useTranslation } from '../../../ui/translate';
-import { streamRisks } from '../../../text/overview-headline';
-import { ServerList } from '../server-list';
-import { PageLayout, type WallPageProps } from './page-layout';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { unknownText } from '#text/format.ts';
+import { joinFacts, joinSentences } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
+import { streamRisks } from '#text/overview-headline.ts';
+import { ServerList } from '#pages/wall/server-list.tsx';
+import { PageLayout, type WallPageProps } from './page-layout.tsx';
 
 export function PlacementPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();

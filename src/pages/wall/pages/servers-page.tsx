@@ -1,10 +1,10 @@
-import type { ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { useServers } from '../../../state/cluster/use-rows';
-import { joinFacts } from '../../../text/locale';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { ServerList } from '../server-list';
-import { PageLayout, type WallPageProps } from './page-layout';
-import { serversSentences } from './servers-sentences';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { useServers } from '#state/cluster/use-rows.ts';
+import { joinFacts } from '#text/locale.ts';
+import { useTranslation, type Translate } from '#ui/translate.ts';
+import { ServerList } from '#pages/wall/server-list.tsx';
+import { PageLayout, type WallPageProps } from './page-layout.tsx';
+import { serversSentences } from './servers-sentences.ts';
 
 export function ServersPage({ cluster }: WallPageProps) {
   const { t } = useTranslation();

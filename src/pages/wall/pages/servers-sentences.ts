@@ -1,10 +1,10 @@
-import type { ClusterRow } from '../../../contract/features/cluster';
-import type { MetaGroup, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { countUnnamedServers } from '../../../domain/cluster/model/unnamed-servers';
-import { formatCount } from '../../../text/format';
-import { literal } from '../../../text/literal';
-import { joinSentences, withLabel } from '../../../text/locale';
-import type { Translate } from '../../../ui/translate';
+import type { ClusterRow } from '#contract/features/cluster.ts';
+import type { MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
+import { formatCount } from '#text/format.ts';
+import { literal } from '#text/literal.ts';
+import { joinSentences, withLabel } from '#text/locale.ts';
+import type { Translate } from '#ui/translate.ts';
 
 /** How many servers respond, and the state of each meta group. */
 export function serversSentences(t: Translate, cluster: ClusterRow, rows: readonly ServerModel[]) {

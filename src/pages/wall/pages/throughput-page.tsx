@@ -1,13 +1,13 @@
-import { joinFacts } from '../../../text/locale';
-import { highest } from '../../../ui/time-chart/geometry';
-import { Sparkline } from '../../../ui/time-chart/sparkline';
-import { useTranslation } from '../../../ui/translate';
-import { Name } from '../../../widgets/name';
-import { formatRate, formatRateAmount } from '../format-rate';
-import { PagedList } from '../paged-list';
-import { WallRow } from '../wall-row';
-import { PageLayout } from './page-layout';
-import { useClusterTrend } from './use-cluster-trend';
+import { joinFacts } from '#text/locale.ts';
+import { highest } from '#ui/time-chart/geometry.ts';
+import { Sparkline } from '#ui/time-chart/sparkline.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { Name } from '#widgets/name.tsx';
+import { formatRate, formatRateAmount } from '#pages/wall/format-rate.ts';
+import { PagedList } from '#pages/wall/paged-list.tsx';
+import { WallRow } from '#pages/wall/wall-row.tsx';
+import { PageLayout } from './page-layout.tsx';
+import { useClusterTrend } from './use-cluster-trend.ts';
 
 export function ThroughputPage() {
   const { t } = useTranslation();

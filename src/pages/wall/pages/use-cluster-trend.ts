@@ -1,7 +1,7 @@
-import { trendSpans, type Trend } from '../../../domain/cluster/trends/trend';
-import { useTrend } from '../../../state/cluster/use-trends';
-import { formatClock } from '../../../text/locale';
-import { useTranslation } from '../../../ui/translate';
+import { trendSpans, type Trend } from '#domain/cluster/trends/trend.ts';
+import { useTrend } from '#state/cluster/use-trends.ts';
+import { formatClock } from '#text/locale.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 /** The cluster's history over the last hour, or as far as it goes, and the words for that period. */
 export function useClusterTrend(): { readonly trend: Trend | null; readonly period: string } {

@@ -1,10 +1,10 @@
-import { Sparkline } from '../../../ui/time-chart/sparkline';
-import { useTranslation } from '../../../ui/translate';
-import { formatRateAmount } from '../format-rate';
-import { ServerRates } from '../server-list';
-import { Verdict } from '../verdict';
-import type { WallPageProps } from './page-layout';
-import { useClusterTrend } from './use-cluster-trend';
+import { Sparkline } from '#ui/time-chart/sparkline.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { formatRateAmount } from '#pages/wall/format-rate.ts';
+import { ServerRates } from '#pages/wall/server-list.tsx';
+import { Verdict } from '#pages/wall/verdict.tsx';
+import type { WallPageProps } from './page-layout.tsx';
+import { useClusterTrend } from './use-cluster-trend.ts';
 
 export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();

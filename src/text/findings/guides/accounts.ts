@@ -1,6 +1,6 @@
-import type { accountCodes } from '../../../domain/cluster/diagnosis/accounts/codes';
-import { screens } from './aids';
-import type { Guides } from './guide';
+import type { accountCodes } from '#domain/cluster/diagnosis/accounts/codes.ts';
+import { screens } from './aids.ts';
+import type { Guides } from './guide.ts';
 
 export const accountGuides: Guides<(typeof accountCodes)[number]> = {
   accountConnections: () => [screens('clients')],

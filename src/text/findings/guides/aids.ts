@@ -1,4 +1,4 @@
-import type { Command } from '../../../domain/actions/commands/command';
+import type { Command } from '#domain/actions/commands/command.ts';
 import {
   consumerPlace,
   serverName,
@@ -7,12 +7,12 @@ import {
   type ConsumerKey,
   type ServerName,
   type StreamKey,
-} from '../../../domain/base/ids';
-import { domainOptions, natsCommand } from '../../../domain/base/shell';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import type { MessageKey } from '../../translator';
-import type { GuideScreen, StepAid } from './guide';
-import type { HostTask } from './host-commands';
+} from '#domain/base/ids.ts';
+import { domainOptions, natsCommand } from '#domain/base/shell.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { MessageKey } from '#text/translator.ts';
+import type { GuideScreen, StepAid } from './guide.ts';
+import type { HostTask } from './host-commands.ts';
 
 export function host(task: HostTask, servers: readonly ServerName[]): readonly StepAid[] {
   return servers.map((server) => ({ kind: 'host', task, server }));

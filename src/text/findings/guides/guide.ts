@@ -1,10 +1,10 @@
-import type { Command, PeerTarget } from '../../../domain/actions/commands/command';
-import type { AccountId, ServerName, StreamKey, ConsumerKey } from '../../../domain/base/ids';
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import type { ClusterPart } from '../../../domain/cluster/model/cluster-part';
-import type { MessageKey } from '../../translator';
-import type { HostTask } from './host-commands';
+import type { Command, PeerTarget } from '#domain/actions/commands/command.ts';
+import type { AccountId, ServerName, StreamKey, ConsumerKey } from '#domain/base/ids.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
+import type { MessageKey } from '#text/translator.ts';
+import type { HostTask } from './host-commands.ts';
 
 /** What helps to carry out a step. */
 export type StepAid =

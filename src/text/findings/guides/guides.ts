@@ -1,11 +1,11 @@
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import { accountGuides } from './accounts';
-import type { Guides } from './guide';
-import { metaGuides } from './meta';
-import { repairGuides } from './repairs';
-import { replicaGuides } from './replicas';
-import { serverGuides } from './servers';
-import { workGuides } from './work';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { accountGuides } from './accounts.ts';
+import type { Guides } from './guide.ts';
+import { metaGuides } from './meta.ts';
+import { repairGuides } from './repairs.ts';
+import { replicaGuides } from './replicas.ts';
+import { serverGuides } from './servers.ts';
+import { workGuides } from './work.ts';
 
 export const guides: Guides<FindingCode> = {
   ...serverGuides,

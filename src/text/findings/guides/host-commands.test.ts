@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { serverName } from '../../../domain/base/ids';
-import { hostCommand, hostKinds } from './host-commands';
+import { serverName } from '#domain/base/ids.ts';
+import { hostCommand, hostKinds } from './host-commands.ts';
 
 test('a host command names the container or pod of the server', () => {
   expect(hostKinds.map((kind) => hostCommand(kind, 'restart', serverName('nats-2')))).toEqual([

@@ -1,5 +1,5 @@
-import type { ServerName } from '../../../domain/base/ids';
-import { shellArgument } from '../../../domain/base/shell';
+import type { ServerName } from '#domain/base/ids.ts';
+import { shellArgument } from '#domain/base/shell.ts';
 
 /** How the servers are run. */
 export const hostKinds = ['systemd', 'docker', 'kubernetes', 'process'] as const;

@@ -1,6 +1,6 @@
-import type { metaCodes } from '../../../domain/cluster/diagnosis/meta/codes';
-import { host, namedServers, screens, subjectServers } from './aids';
-import type { Guide, Guides } from './guide';
+import type { metaCodes } from '#domain/cluster/diagnosis/meta/codes.ts';
+import { host, namedServers, screens, subjectServers } from './aids.ts';
+import type { Guide, Guides } from './guide.ts';
 
 const busyApi: Guide = () => [screens('clients'), [], screens('servers')];
 

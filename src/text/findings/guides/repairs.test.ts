@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
-import { localMs } from '../../../domain/base/time';
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import type { Finding, FindingSubject } from '../../../domain/cluster/diagnosis/finding';
-import enMeta from '../../catalogues/en/findings-meta';
-import enReplicas from '../../catalogues/en/findings-replicas';
-import enServers from '../../catalogues/en/findings-servers';
-import enWork from '../../catalogues/en/findings-work';
-import { repairGuides } from './repairs';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import enMeta from '#text/catalogues/en/findings-meta.ts';
+import enReplicas from '#text/catalogues/en/findings-replicas.ts';
+import enServers from '#text/catalogues/en/findings-servers.ts';
+import enWork from '#text/catalogues/en/findings-work.ts';
+import { repairGuides } from './repairs.ts';
 
 const texts = { ...enMeta, ...enReplicas, ...enServers, ...enWork };
 const domain = domainName('hub');

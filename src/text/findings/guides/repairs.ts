@@ -1,10 +1,10 @@
-import { backupCommands } from '../../../domain/backups/commands';
-import type { PeerTarget } from '../../../domain/actions/commands/command';
-import { emptyVoteIgnoredSince, preferredSince, rescueSince } from '../../../domain/actions/preconditions/min-versions';
-import { peerId, streamPlace, type DomainName, type StreamKey } from '../../../domain/base/ids';
-import { isAtLeast, type Version } from '../../../domain/base/version';
-import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
+import { backupCommands } from '#domain/backups/commands.ts';
+import type { PeerTarget } from '#domain/actions/commands/command.ts';
+import { emptyVoteIgnoredSince, preferredSince, rescueSince } from '#domain/actions/preconditions/min-versions.ts';
+import { peerId, streamPlace, type DomainName, type StreamKey } from '#domain/base/ids.ts';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
 import {
   consumerCli,
   host,
@@ -17,8 +17,8 @@ import {
   subjectConsumers,
   subjectServers,
   subjectStreams,
-} from './aids';
-import type { Guides, StepAid } from './guide';
+} from './aids.ts';
+import type { Guides, StepAid } from './guide.ts';
 
 /** The guides that `npm run verify repairs` follows on real servers: see docs/use/repairs.md. */
 export const repairGuides: Guides<FindingCode> = {

@@ -1,6 +1,6 @@
-import type { replicaCodes } from '../../../domain/cluster/diagnosis/replicas/codes';
-import { host, namedServers, pages, repair, screens, subjectStreams } from './aids';
-import type { Guides } from './guide';
+import type { replicaCodes } from '#domain/cluster/diagnosis/replicas/codes.ts';
+import { host, namedServers, pages, repair, screens, subjectStreams } from './aids.ts';
+import type { Guides } from './guide.ts';
 
 export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
   streamsDropped: (finding) =>

@@ -1,7 +1,7 @@
-import type { serverCodes } from '../../../domain/cluster/diagnosis/servers/codes';
-import { host, pages, repair, screens, shell, subjectServers } from './aids';
-import type { Guide, Guides, StepAid } from './guide';
-import type { HostTask } from './host-commands';
+import type { serverCodes } from '#domain/cluster/diagnosis/servers/codes.ts';
+import { host, pages, repair, screens, shell, subjectServers } from './aids.ts';
+import type { Guide, Guides, StepAid } from './guide.ts';
+import type { HostTask } from './host-commands.ts';
 
 /** A guide whose steps are tasks on the hosts of the finding's servers. */
 const onHosts =

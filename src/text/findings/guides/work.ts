@@ -1,7 +1,7 @@
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import type { workCodes } from '../../../domain/cluster/diagnosis/work/codes';
-import { consumerCli, pages, repair, screens, streamCli, subjectConsumers, subjectStreams } from './aids';
-import type { Guide, Guides } from './guide';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { workCodes } from '#domain/cluster/diagnosis/work/codes.ts';
+import { consumerCli, pages, repair, screens, streamCli, subjectConsumers, subjectStreams } from './aids.ts';
+import type { Guide, Guides } from './guide.ts';
 
 const onItsPage: Guide = (finding) => [pages(finding)];
 const thenOnItsPage: Guide = (finding) => [[], pages(finding)];

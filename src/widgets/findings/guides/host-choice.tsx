@@ -1,7 +1,7 @@
 import { createStore, useStore } from 'zustand';
-import { preferences } from '../../../lib/storage';
-import { hostKinds, type HostKind } from '../../../text/findings/guides/host-commands';
-import { useTranslation } from '../../../ui/translate';
+import { preferences } from '#lib/storage.ts';
+import { hostKinds, type HostKind } from '#text/findings/guides/host-commands.ts';
+import { useTranslation } from '#ui/translate.ts';
 
 const key = 'conclave.host';
 const prefixKey = 'conclave.serverNamePrefix';

@@ -1,16 +1,16 @@
-import type { StreamName } from '../../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
-import type { ApiFacts, ListedStream } from '../../facts/api-facts';
-import { blockKey, type Inventory } from '../../inventory/inventory';
-import type { ClusterModel, ConsumerSet, StreamModel } from '../../model/cluster-model';
-import { noConsumers } from '../../model/stream-consumers';
-import type { ApiListing } from '../../model/summary';
-import { asOfSlack, sameStream } from '../same-row';
-import type { AssemblyContext } from '../server-snapshots';
-import { samePresence, type StreamBlock } from '../streams';
-import { listedConsumerRows } from './consumers';
-import { seesAllServers } from './servers';
-import { listedStreamRow } from './stream';
+import type { StreamName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ApiFacts, ListedStream } from '#domain/cluster/facts/api-facts.ts';
+import { blockKey, type Inventory } from '#domain/cluster/inventory/inventory.ts';
+import type { ClusterModel, ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { noConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import type { ApiListing } from '#domain/cluster/model/summary.ts';
+import { asOfSlack, sameStream } from '#domain/cluster/assembly/same-row.ts';
+import type { AssemblyContext } from '#domain/cluster/assembly/server-snapshots.ts';
+import { samePresence, type StreamBlock } from '#domain/cluster/assembly/streams.ts';
+import { listedConsumerRows } from './consumers.ts';
+import { seesAllServers } from './servers.ts';
+import { listedStreamRow } from './stream.ts';
 
 /** While the API fails or is not polled, a report stands for as long as a meta leader's election takes, and a little more (ms). */
 const maxUnconfirmedAge: DurationMs = 15_000;

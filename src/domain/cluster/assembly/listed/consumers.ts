@@ -1,16 +1,16 @@
-import { sameItems } from '../../../base/equality';
-import { consumerKey } from '../../../base/ids';
-import type { ReportedConsumer } from '../../../replies/jsz';
-import type { ListedAsset, ListedStream } from '../../facts/api-facts';
-import type { ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '../../model/cluster-model';
-import { consumersByKey } from '../../model/consumer-index';
-import { deliveryOf } from '../../model/delivery';
-import { noConsumers } from '../../model/stream-consumers';
-import { isStuck } from '../../raft/leadership';
-import { consumerMark, consumerReplicaCount } from '../consumer-group';
-import { sameConsumer } from '../same-row';
-import type { AssemblyContext } from '../server-snapshots';
-import { listedGroup, listedStamp } from './group';
+import { sameItems } from '#domain/base/equality.ts';
+import { consumerKey } from '#domain/base/ids.ts';
+import type { ReportedConsumer } from '#domain/replies/jsz.ts';
+import type { ListedAsset, ListedStream } from '#domain/cluster/facts/api-facts.ts';
+import type { ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersByKey } from '#domain/cluster/model/consumer-index.ts';
+import { deliveryOf } from '#domain/cluster/model/delivery.ts';
+import { noConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import { isStuck } from '#domain/cluster/raft/leadership.ts';
+import { consumerMark, consumerReplicaCount } from '#domain/cluster/assembly/consumer-group.ts';
+import { sameConsumer } from '#domain/cluster/assembly/same-row.ts';
+import type { AssemblyContext } from '#domain/cluster/assembly/server-snapshots.ts';
+import { listedGroup, listedStamp } from './group.ts';
 
 /** The consumers of a listed stream. */
 export function listedConsumerRows(

@@ -1,17 +1,17 @@
-import type { ServerName } from '../../../base/ids';
-import { localMs, type DurationMs } from '../../../base/time';
-import type { GroupFacts, PeerFacts } from '../../../replies/raft';
-import type { ListedAsset } from '../../facts/api-facts';
-import type { Stamp } from '../../facts/stamp';
-import type { RaftGroup, ReplicaModel } from '../../model/cluster-model';
-import { contactOf, logFollowerMark } from '../../model/marks';
-import { isNotResponding, isResponding } from '../../model/presence';
-import { leadershipOf, type LeaderClaim } from '../../raft/leadership';
-import { quorumOf } from '../../raft/quorum';
-import { contactStatus, lastingLogStatus, logStatus } from '../../raft/replica-status';
-import { withNames } from '../peer-names';
-import { isSinceReturn, presenceIn, type AssemblyContext } from '../server-snapshots';
-import { claimsLeadership } from '../stream-record';
+import type { ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { GroupFacts, PeerFacts } from '#domain/replies/raft.ts';
+import type { ListedAsset } from '#domain/cluster/facts/api-facts.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { RaftGroup, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { contactOf, logFollowerMark } from '#domain/cluster/model/marks.ts';
+import { isNotResponding, isResponding } from '#domain/cluster/model/presence.ts';
+import { leadershipOf, type LeaderClaim } from '#domain/cluster/raft/leadership.ts';
+import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import { contactStatus, lastingLogStatus, logStatus } from '#domain/cluster/raft/replica-status.ts';
+import { withNames } from '#domain/cluster/assembly/peer-names.ts';
+import { isSinceReturn, presenceIn, type AssemblyContext } from '#domain/cluster/assembly/server-snapshots.ts';
+import { claimsLeadership } from '#domain/cluster/assembly/stream-record.ts';
 
 type Grouped = ListedAsset<{ readonly group: GroupFacts | null }>;
 

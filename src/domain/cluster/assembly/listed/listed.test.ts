@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { ledBy, ListedReplay, missing } from '../../../../testing/listed-account';
-import { accountId } from '../../../base/ids';
-import { tenantFacts } from '../../facts/tenant-facts';
-import { emptyInventory } from '../../inventory/inventory';
-import { assemble } from '../assemble';
+import { ledBy, ListedReplay, missing } from '#testing/listed-account.ts';
+import { accountId } from '#domain/base/ids.ts';
+import { tenantFacts } from '#domain/cluster/facts/tenant-facts.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
 
 const r3 = ledBy('n2', { n1: {}, n3: {} });
 const codes = ({ findings }: ListedReplay) => findings.map(({ code }) => code).sort();

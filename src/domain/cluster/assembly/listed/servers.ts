@@ -1,14 +1,14 @@
-import type { ServerName } from '../../../base/ids';
-import { localMs, type DurationMs } from '../../../base/time';
-import type { ApiFacts } from '../../facts/api-facts';
-import type { ServerFacts } from '../../facts/facts';
-import type { PeerSighting } from '../../facts/peer-sightings';
-import { blockKey, type Inventory } from '../../inventory/inventory';
-import type { Presence } from '../../model/cluster-model';
-import { isLate, isNotResponding, neverSeenPresence, presenceClass } from '../../model/presence';
-import { peerIdOf } from '../../raft/peer-id';
-import type { AssemblyContext, ServerSnapshot } from '../server-snapshots';
-import { listedHolders } from './group';
+import type { ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { ApiFacts } from '#domain/cluster/facts/api-facts.ts';
+import type { ServerFacts } from '#domain/cluster/facts/facts.ts';
+import type { PeerSighting } from '#domain/cluster/facts/peer-sightings.ts';
+import { blockKey, type Inventory } from '#domain/cluster/inventory/inventory.ts';
+import type { Presence } from '#domain/cluster/model/cluster-model.ts';
+import { isLate, isNotResponding, neverSeenPresence, presenceClass } from '#domain/cluster/model/presence.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import type { AssemblyContext, ServerSnapshot } from '#domain/cluster/assembly/server-snapshots.ts';
+import { listedHolders } from './group.ts';
 
 /** A leader sees a living follower every second (ms). */
 const freshContact: DurationMs = 2500;

@@ -1,18 +1,18 @@
-import { approximate } from '../../../base/count';
-import { keepIdentity } from '../../../base/equality';
-import { streamKey, type StreamName } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import type { StreamState } from '../../../replies/jsz';
-import type { ListedAccount } from '../../../replies/listed';
-import type { ListedStream } from '../../facts/api-facts';
-import type { RememberedStream } from '../../inventory/inventory';
-import type { ConsumerCount, ReplicaModel, StreamModel } from '../../model/cluster-model';
-import { conditionMark, conditionOf, healthOf, intakeOf, type StreamHealth } from '../../model/health';
-import { followerMark } from '../../model/marks';
-import { isStuck, type Leadership } from '../../raft/leadership';
-import type { AssemblyContext } from '../server-snapshots';
-import { withUnwanted } from '../unwanted-subjects';
-import { listedGroup, type ListedGroup } from './group';
+import { approximate } from '#domain/base/count.ts';
+import { keepIdentity } from '#domain/base/equality.ts';
+import { streamKey, type StreamName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import type { ListedAccount } from '#domain/replies/listed.ts';
+import type { ListedStream } from '#domain/cluster/facts/api-facts.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import type { ConsumerCount, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionMark, conditionOf, healthOf, intakeOf, type StreamHealth } from '#domain/cluster/model/health.ts';
+import { followerMark } from '#domain/cluster/model/marks.ts';
+import { isStuck, type Leadership } from '#domain/cluster/raft/leadership.ts';
+import type { AssemblyContext } from '#domain/cluster/assembly/server-snapshots.ts';
+import { withUnwanted } from '#domain/cluster/assembly/unwanted-subjects.ts';
+import { listedGroup, type ListedGroup } from './group.ts';
 
 export interface ListedStreamInput {
   readonly account: ListedAccount;

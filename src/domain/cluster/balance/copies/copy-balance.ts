@@ -1,9 +1,9 @@
-import type { Count } from '../../../base/count';
-import type { StreamKey } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { HealthMark } from '../../model/cluster-model';
-import { labelOf } from '../../model/upstreams';
-import type { Bounds } from '../bounds';
+import type { Count } from '#domain/base/count.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { labelOf } from '#domain/cluster/model/upstreams.ts';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
 
 /** What a mirror or source has made of the messages of one upstream. A bound that cannot be told is `Infinity`. */
 export interface CopyBalance {

@@ -1,12 +1,12 @@
-import type { StreamKey } from '../../../base/ids';
-import type { ClusterModel, StreamModel } from '../../model/cluster-model';
-import { linksOf, upstreamOf, type AccountImports, type UpstreamLink } from '../../model/upstreams';
-import type { StreamLedger } from '../stream-ledger';
-import { toStaleCopy, type CopyBalance } from './copy-balance';
-import { CopyLedger, type WatchedLink } from './copy-ledger';
-import { isSameStream } from './same-stream';
-import { statementOf, withoutUpstream } from './statement';
-import { siteOf, WatchedUpstream } from './watched-upstream';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { linksOf, upstreamOf, type AccountImports, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
+import type { StreamLedger } from '#domain/cluster/balance/stream-ledger.ts';
+import { toStaleCopy, type CopyBalance } from './copy-balance.ts';
+import { CopyLedger, type WatchedLink } from './copy-ledger.ts';
+import { isSameStream } from './same-stream.ts';
+import { statementOf, withoutUpstream } from './statement.ts';
+import { siteOf, WatchedUpstream } from './watched-upstream.ts';
 
 const noCopies: readonly CopyBalance[] = [];
 

@@ -1,18 +1,18 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs, LocalMs, ServerMs } from '../../../base/time';
-import { clearlyLater } from '../../facts/stamp';
-import type { StreamModel } from '../../model/cluster-model';
-import { labelOf, type UpstreamLink } from '../../model/upstreams';
-import { excess } from '../bounds';
-import type { StreamReading } from '../reading';
-import { extendSpell, type LossSpell } from '../spell';
-import { Doubling } from './doubling';
-import { goneUpTo, isLinkInContact, LinkLedger, linkReading, type LinkReading } from './link-ledger';
-import { Repeats } from './repeats';
-import { isSameStream } from './same-stream';
-import { mayDropDuplicates, settle, type Skip } from './settlement';
-import { CopyShortfall, showsGaps } from './shortfall';
-import type { WatchedUpstream } from './watched-upstream';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import { clearlyLater } from '#domain/cluster/facts/stamp.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { labelOf, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import { extendSpell, type LossSpell } from '#domain/cluster/balance/spell.ts';
+import { Doubling } from './doubling.ts';
+import { goneUpTo, isLinkInContact, LinkLedger, linkReading, type LinkReading } from './link-ledger.ts';
+import { Repeats } from './repeats.ts';
+import { isSameStream } from './same-stream.ts';
+import { mayDropDuplicates, settle, type Skip } from './settlement.ts';
+import { CopyShortfall, showsGaps } from './shortfall.ts';
+import type { WatchedUpstream } from './watched-upstream.ts';
 
 /** After an outage, a link may resume this long before its upstream is in view again (ms). */
 const upstreamFollowsWithin: DurationMs = 30_000;

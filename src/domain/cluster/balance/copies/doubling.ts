@@ -1,10 +1,10 @@
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { StreamModel } from '../../model/cluster-model';
-import { subjectsTakenTwice } from '../../model/upstreams';
-import { excess } from '../bounds';
-import type { StreamReading } from '../reading';
-import { acceptedBetween } from '../removal';
-import type { LinkLedger } from './link-ledger';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { subjectsTakenTwice } from '#domain/cluster/model/upstreams.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import { acceptedBetween } from '#domain/cluster/balance/removal.ts';
+import type { LinkLedger } from './link-ledger.ts';
 
 /** Long enough that a poll's difference between the two ends does not matter (ms). */
 const period: DurationMs = 20_000;

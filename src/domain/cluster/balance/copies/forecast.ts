@@ -1,8 +1,8 @@
-import { approximate } from '../../../base/count';
-import type { LocalMs } from '../../../base/time';
-import { excess } from '../bounds';
-import type { CopyForecast } from './copy-balance';
-import type { WatchedUpstream } from './watched-upstream';
+import { approximate } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import type { CopyForecast } from './copy-balance.ts';
+import type { WatchedUpstream } from './watched-upstream.ts';
 
 interface Standstill {
   /** The upstream's sequence up to which the link has read. */

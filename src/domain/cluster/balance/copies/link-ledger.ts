@@ -1,13 +1,18 @@
-import { approximate, type Count } from '../../../base/count';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { clearlyLater } from '../../facts/stamp';
-import { durablesOf, missedHeartbeats, upstreamHeartbeat, upstreamStalledAfter } from '../../model/upstream-silence';
-import { takesAll, type UpstreamLink } from '../../model/upstreams';
-import { between, excess, none, plus, type Bounds } from '../bounds';
-import type { StreamReading } from '../reading';
-import { removingSetting, type RemovingSetting } from '../removal';
-import { uncounted } from './copy-balance';
-import type { WatchedUpstream } from './watched-upstream';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { clearlyLater } from '#domain/cluster/facts/stamp.ts';
+import {
+  durablesOf,
+  missedHeartbeats,
+  upstreamHeartbeat,
+  upstreamStalledAfter,
+} from '#domain/cluster/model/upstream-silence.ts';
+import { takesAll, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
+import { between, excess, none, plus, type Bounds } from '#domain/cluster/balance/bounds.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import { removingSetting, type RemovingSetting } from '#domain/cluster/balance/removal.ts';
+import { uncounted } from './copy-balance.ts';
+import type { WatchedUpstream } from './watched-upstream.ts';
 
 /** A server gives up a silent consumer within this time, and then ignores whatever of it is still under way (ms). */
 export const givenUpAfter: DurationMs = 25_000;

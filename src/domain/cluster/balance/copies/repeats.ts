@@ -1,7 +1,7 @@
-import { approximate } from '../../../base/count';
-import type { LocalMs } from '../../../base/time';
-import type { StreamReading } from '../reading';
-import { givenUpAfter, goneUpTo, type LinkLedger } from './link-ledger';
+import { approximate } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import { givenUpAfter, goneUpTo, type LinkLedger } from './link-ledger.ts';
 
 /** Messages that a stream's sources have delivered more than once. The count is a lower bound. */
 export interface Repeated {

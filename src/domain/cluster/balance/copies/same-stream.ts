@@ -1,5 +1,5 @@
-import type { ServerMs } from '../../../base/time';
-import type { StreamReading } from '../reading';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
 
 interface SeenStream {
   readonly created: ServerMs | null;

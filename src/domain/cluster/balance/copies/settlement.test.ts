@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Bounds } from '../bounds';
-import type { LinkLedger } from './link-ledger';
-import { settle } from './settlement';
+import type { Bounds } from '#domain/cluster/balance/bounds.ts';
+import type { LinkLedger } from './link-ledger.ts';
+import { settle } from './settlement.ts';
 
 /** Two sources whose work queues have each removed two messages since the last settlement, of which three are missing. */
 function leastSkipped(first: object, second: object = first) {

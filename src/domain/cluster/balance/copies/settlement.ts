@@ -1,8 +1,8 @@
-import { overlapBetween } from '../../../base/subjects';
-import { between, excess } from '../bounds';
-import type { StreamReading } from '../reading';
-import type { RemovingSetting } from '../removal';
-import type { LinkLedger } from './link-ledger';
+import { overlapBetween } from '#domain/base/subjects.ts';
+import { between, excess } from '#domain/cluster/balance/bounds.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import type { RemovingSetting } from '#domain/cluster/balance/removal.ts';
+import type { LinkLedger } from './link-ledger.ts';
 
 /** Messages that some of a stream's links have skipped, or may have. */
 export interface Skip {

@@ -1,9 +1,9 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { excess } from '../bounds';
-import type { StreamReading } from '../reading';
-import { acceptedBetween, removingSetting } from '../removal';
-import type { LinkLedger } from './link-ledger';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import { acceptedBetween, removingSetting } from '#domain/cluster/balance/removal.ts';
+import type { LinkLedger } from './link-ledger.ts';
 
 /** A shortfall against inferred positions may be messages under way, unless it lasts this long (ms). */
 const inFlightFor: DurationMs = 20_000;

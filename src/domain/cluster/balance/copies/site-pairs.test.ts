@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { exactly, none } from '../bounds';
-import { uncounted, type CopyBalance } from './copy-balance';
-import { sitePairsOf } from './site-pairs';
+import { exactly, none } from '#domain/cluster/balance/bounds.ts';
+import { uncounted, type CopyBalance } from './copy-balance.ts';
+import { sitePairsOf } from './site-pairs.ts';
 
 const copy = (from: string, more: Partial<CopyBalance> = {}) =>
   ({

@@ -1,5 +1,5 @@
-import { none, plus, type Bounds } from '../bounds';
-import type { CopyBalance } from './copy-balance';
+import { none, plus, type Bounds } from '#domain/cluster/balance/bounds.ts';
+import type { CopyBalance } from './copy-balance.ts';
 
 /** All mirrors and sources that copy from one site to another, or within one. */
 export interface SitePair {

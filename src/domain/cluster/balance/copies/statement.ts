@@ -1,12 +1,12 @@
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { StreamModel } from '../../model/cluster-model';
-import { labelOf, type UpstreamLink } from '../../model/upstreams';
-import { between, exactly, none, type Bounds } from '../bounds';
-import { isStopped, uncounted, type CopyBalance, type CopyState } from './copy-balance';
-import type { CopyLedger, WatchedLink } from './copy-ledger';
-import { forecastOf } from './forecast';
-import { isLinkInContact, type LinkLedger } from './link-ledger';
-import { siteOf } from './watched-upstream';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { labelOf, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
+import { between, exactly, none, type Bounds } from '#domain/cluster/balance/bounds.ts';
+import { isStopped, uncounted, type CopyBalance, type CopyState } from './copy-balance.ts';
+import type { CopyLedger, WatchedLink } from './copy-ledger.ts';
+import { forecastOf } from './forecast.ts';
+import { isLinkInContact, type LinkLedger } from './link-ledger.ts';
+import { siteOf } from './watched-upstream.ts';
 
 /** A working link gets a waiting message within this time, even if it must create its consumer again (ms). */
 const stalledAfter: DurationMs = 15_000;

@@ -1,9 +1,9 @@
-import { approximate } from '../../../base/count';
-import type { AccountId, StreamKey } from '../../../base/ids';
-import type { DurationMs, ServerMs } from '../../../base/time';
-import type { StreamModel } from '../../model/cluster-model';
-import type { StreamReading } from '../reading';
-import { acceptedBetween } from '../removal';
+import { approximate } from '#domain/base/count.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { StreamReading } from '#domain/cluster/balance/reading.ts';
+import { acceptedBetween } from '#domain/cluster/balance/removal.ts';
 
 /** Enough to find one from before a link's last contact, and one from after its report. */
 const maxReadings = 4;

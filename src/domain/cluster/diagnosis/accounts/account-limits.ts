@@ -1,12 +1,18 @@
-import { approximate } from '../../../base/count';
-import { connectionGauge, leafNodeGauge, shareOf, type AccountUsage, type Gauge } from '../../model/account-usage';
-import type { StreamModel } from '../../model/cluster-model';
-import type { FindingCode } from '../codes';
-import type { Finding } from '../finding';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas';
-import { accountSubject, surveyRule } from './survey-rule';
+import { approximate } from '#domain/base/count.ts';
+import {
+  connectionGauge,
+  leafNodeGauge,
+  shareOf,
+  type AccountUsage,
+  type Gauge,
+} from '#domain/cluster/model/account-usage.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas.ts';
+import { accountSubject, surveyRule } from './survey-rule.ts';
 
 /** A smaller limit is usually meant to be used up. */
 const leastLimit = 10;

@@ -1,13 +1,19 @@
-import { approximate } from '../../../base/count';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { AccountUsage, Quota } from '../../model/account-usage';
-import type { StreamModel } from '../../model/cluster-model';
-import { bad, unknown, type FindingCandidate, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { advanceGrowth, type Growth } from '../growth';
-import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas';
-import { messageSize, roomOf } from './stream-room';
-import { accountSubject, surveyRule } from './survey-rule';
+import { approximate } from '#domain/base/count.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { AccountUsage, Quota } from '#domain/cluster/model/account-usage.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import {
+  bad,
+  unknown,
+  type FindingCandidate,
+  type FindingRule,
+  type RuleResult,
+} from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { advanceGrowth, type Growth } from '#domain/cluster/diagnosis/growth.ts';
+import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas.ts';
+import { messageSize, roomOf } from './stream-room.ts';
+import { accountSubject, surveyRule } from './survey-rule.ts';
 
 const stores = [
   { resource: 'storage', storage: 'file', setting: 'max_file' },

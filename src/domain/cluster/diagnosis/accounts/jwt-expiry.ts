@@ -1,10 +1,10 @@
-import type { AccountId } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { thresholdFor, type Thresholds } from '../../../session/installation/thresholds';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import type { ExpiringJwt } from './sources';
-import { accountSubject, surveyRule } from './survey-rule';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { thresholdFor, type Thresholds } from '#domain/session/installation/thresholds.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { ExpiringJwt } from './sources.ts';
+import { accountSubject, surveyRule } from './survey-rule.ts';
 
 /** `null`: not soon. */
 export function expirySeverity(left: DurationMs, thresholds: Thresholds): 'P2' | 'P3' | null {

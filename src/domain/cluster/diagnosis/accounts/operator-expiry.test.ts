@@ -1,8 +1,8 @@
-import { at, clockSkew } from '../../../../testing/builders';
-import { ruleTable } from '../../../../testing/rule-table';
-import { n3Dead, reporting, three } from '../../../../testing/server-states';
-import { serverMs } from '../../../base/time';
-import { accountRules } from './rules';
+import { at, clockSkew } from '#testing/builders.ts';
+import { ruleTable } from '#testing/rule-table.ts';
+import { n3Dead, reporting, three } from '#testing/server-states.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { accountRules } from './rules.ts';
 
 function expiring(days: number, version = '2.15.3') {
   const operator = (name: string, left: number) => ({ name, expires: serverMs(at(left * 86_400_000) + clockSkew) });

@@ -1,8 +1,8 @@
-import { localMs } from '../../../base/time';
-import { isAtLeast, type Version } from '../../../base/version';
-import type { FindingRule } from '../finding-rule';
-import { serversRule } from '../servers/servers-rule';
-import { expirySeverity } from './jwt-expiry';
+import { localMs } from '#domain/base/time.ts';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serversRule } from '#domain/cluster/diagnosis/servers/servers-rule.ts';
+import { expirySeverity } from './jwt-expiry.ts';
 
 /**
  * From this version, a server refuses the users of an expired operator, and does not start if any operator has expired.

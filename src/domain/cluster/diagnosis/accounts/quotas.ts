@@ -1,8 +1,8 @@
-import type { AccountId } from '../../../base/ids';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { AccountUsage, Quota } from '../../model/account-usage';
-import type { ClusterModel, StreamModel } from '../../model/cluster-model';
-import type { RuleInput } from '../rule-input';
+import type { AccountId } from '#domain/base/ids.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { AccountUsage, Quota } from '#domain/cluster/model/account-usage.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** Returns a function that finds the streams that count against a quota. They are grouped at its first call. */
 export function streamFinder({ streams }: ClusterModel) {

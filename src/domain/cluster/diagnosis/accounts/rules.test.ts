@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, streamConfig } from '../../../../testing/builders';
-import { Replay } from '../../../../testing/replay';
-import { englishTranslator } from '../../../../testing/messages';
-import { describeFinding } from '../../../../text/findings/finding-text';
-import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
-import { accountId, domainName } from '../../../base/ids';
-import { localMs } from '../../../base/time';
-import type { AccountUsage, Quota } from '../../model/account-usage';
-import type { RuleSources } from '../rule-input';
-import { accountRules } from './rules';
-import { roomOf } from './stream-room';
-import type { RefusedSignIn } from './sources';
+import { aCluster, at, streamConfig } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { ruleTable, Watch, type ClusterState, type RuleCase } from '#testing/rule-table.ts';
+import { accountId, domainName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { AccountUsage, Quota } from '#domain/cluster/model/account-usage.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { accountRules } from './rules.ts';
+import { roomOf } from './stream-room.ts';
+import type { RefusedSignIn } from './sources.ts';
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];
 const MiB = 1024 ** 2;

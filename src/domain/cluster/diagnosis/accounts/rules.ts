@@ -1,9 +1,9 @@
-import { needing, slowly, type ScheduledRule } from '../finding-rule';
-import { accountLimits } from './account-limits';
-import { accountStorage } from './account-storage';
-import { accountJwtExpiry, userJwtExpiry } from './jwt-expiry';
-import { operatorJwtExpiry } from './operator-expiry';
-import { clientPortProbed, signIns } from './sign-ins';
+import { needing, slowly, type ScheduledRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { accountLimits } from './account-limits.ts';
+import { accountStorage } from './account-storage.ts';
+import { accountJwtExpiry, userJwtExpiry } from './jwt-expiry.ts';
+import { operatorJwtExpiry } from './operator-expiry.ts';
+import { clientPortProbed, signIns } from './sign-ins.ts';
 
 /** The limits of accounts, and whether their users can sign in. */
 export function accountRules(): readonly ScheduledRule[] {

@@ -1,10 +1,10 @@
-import type { DurationMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import { clusterSubject } from '../conclave/cluster-subject';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import type { RefusedSignIn } from './sources';
-import { asUnknown } from './survey-rule';
+import type { DurationMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { clusterSubject } from '#domain/cluster/diagnosis/conclave/cluster-subject.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { RefusedSignIn } from './sources.ts';
+import { asUnknown } from './survey-rule.ts';
 
 const minute: DurationMs = 60_000;
 /** Servers refuse wrong credentials at once. They wait for an auth callout for 2 s by default, and often for 1 s. */

@@ -1,7 +1,7 @@
-import type { AccountId } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { AccountList } from '../../model/account-usage';
-import type { Surveyed } from '../rule-input';
+import type { AccountId } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { AccountList } from '#domain/cluster/model/account-usage.ts';
+import type { Surveyed } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** What the rules know about accounts and their users. A function polls only while it is called. `null`: unknown. */
 export interface AccountSources {

@@ -1,6 +1,6 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { StreamModel } from '../../model/cluster-model';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 
 /** The bytes of all replicas that a stream will add until one of its own limits stops its growth. Idle: none. */
 export function roomOf({ config, state, clockShift }: StreamModel, now: LocalMs, window: DurationMs): number {

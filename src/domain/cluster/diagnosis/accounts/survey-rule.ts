@@ -1,8 +1,8 @@
-import type { LocalMs } from '../../../base/time';
-import type { AccountUsage } from '../../model/account-usage';
-import type { FindingSubject } from '../finding';
-import { unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput, Surveyed } from '../rule-input';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { AccountUsage } from '#domain/cluster/model/account-usage.ts';
+import type { FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import { unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput, Surveyed } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** Judges each result of a survey once. Without a result, all that it has found is unknown. */
 export function surveyRule<Value>(

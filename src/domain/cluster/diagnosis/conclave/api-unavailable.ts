@@ -1,8 +1,8 @@
-import type { DurationMs } from '../../../base/time';
-import { bad, unknown, type FindingRule } from '../finding-rule';
-import { serversAway } from '../replicas/assets';
-import { serverDownId } from '../subjects';
-import { clusterSubject } from './cluster-subject';
+import type { DurationMs } from '#domain/base/time.ts';
+import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serversAway } from '#domain/cluster/diagnosis/replicas/assets.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { clusterSubject } from './cluster-subject.ts';
 
 const code = 'apiUnavailable';
 /** A meta leader is elected within 9 s (ms). */

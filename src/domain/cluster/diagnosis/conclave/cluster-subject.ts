@@ -1,6 +1,6 @@
-import type { ClusterModel } from '../../model/cluster-model';
-import { deploymentName } from '../../model/deployment-name';
-import type { FindingSubject } from '../finding';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { deploymentName } from '#domain/cluster/model/deployment-name.ts';
+import type { FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
 
 export function clusterSubject({ servers }: ClusterModel): FindingSubject {
   return { kind: 'cluster', name: deploymentName(servers.values()) ?? 'NATS' };

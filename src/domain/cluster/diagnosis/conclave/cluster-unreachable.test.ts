@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, live } from '../../../../testing/builders';
-import { englishTranslator } from '../../../../testing/messages';
-import { Watch, type ClusterState } from '../../../../testing/rule-table';
-import { statedTime } from '../../../../testing/stated-times';
-import { describeFinding } from '../../../../text/findings/finding-text';
+import { aCluster, at, live } from '#testing/builders.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { Watch, type ClusterState } from '#testing/rule-table.ts';
+import { statedTime } from '#testing/stated-times.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const hour = 3_600_000;

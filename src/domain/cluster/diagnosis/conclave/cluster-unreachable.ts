@@ -1,7 +1,7 @@
-import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import { bad, unknown, type FindingRule } from '../finding-rule';
-import { clusterSubject } from './cluster-subject';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { clusterSubject } from './cluster-subject.ts';
 
 const id = 'clusterUnreachable';
 /** A longer time between two runs means that the machine was asleep or the page was frozen. */

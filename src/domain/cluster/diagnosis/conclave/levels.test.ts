@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../../testing/builders';
-import { Replay } from '../../../../testing/replay';
-import { ledBy, ListedReplay } from '../../../../testing/listed-account';
-import { accountId } from '../../../base/ids';
+import { aCluster, at } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { ledBy, ListedReplay } from '#testing/listed-account.ts';
+import { accountId } from '#domain/base/ids.ts';
 
 it('raises apiUnavailable only after longer than an election, and clears it', () => {
   const replay = new ListedReplay();

@@ -1,6 +1,6 @@
-import { bad, type FindingRule } from '../finding-rule';
-import { streamSubject } from '../subjects';
-import { clusterSubject } from './cluster-subject';
+import { bad, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { streamSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { clusterSubject } from './cluster-subject.ts';
 
 const minutesPerDay = 1440;
 

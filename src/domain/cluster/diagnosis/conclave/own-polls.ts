@@ -1,11 +1,11 @@
-import { localMs, type DurationMs } from '../../../base/time';
-import type { RequestKind } from '../../../replies/observation';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { ClusterModel, RoundModel } from '../../model/cluster-model';
-import { isInService } from '../../model/presence';
-import { bad, type FindingRule } from '../finding-rule';
-import { restartedServers } from '../restart-grace';
-import { clusterSubject } from './cluster-subject';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import type { RequestKind } from '#domain/replies/observation.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { ClusterModel, RoundModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { bad, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { clusterSubject } from './cluster-subject.ts';
 
 /** The polls that are repeated whatever is on screen, and to which every server responds. */
 const regularPolls: Partial<Record<RequestKind, string>> = {

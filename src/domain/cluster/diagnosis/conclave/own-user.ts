@@ -1,7 +1,7 @@
-import { expirySeverity } from '../accounts/jwt-expiry';
-import { surveyRule } from '../accounts/survey-rule';
-import { bad, unknown, type FindingRule } from '../finding-rule';
-import { clusterSubject } from './cluster-subject';
+import { expirySeverity } from '#domain/cluster/diagnosis/accounts/jwt-expiry.ts';
+import { surveyRule } from '#domain/cluster/diagnosis/accounts/survey-rule.ts';
+import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { clusterSubject } from './cluster-subject.ts';
 
 export function ownJwtExpiry(): FindingRule {
   return surveyRule(

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../../testing/builders';
-import { englishTranslator } from '../../../../testing/messages';
-import { Replay } from '../../../../testing/replay';
-import { sourcesOf } from '../../../../testing/rule-sources';
-import { statedTime } from '../../../../testing/stated-times';
-import { describeFinding } from '../../../../text/findings/finding-text';
-import { Diagnosis } from '../diagnosis';
-import { slowly } from '../finding-rule';
-import { conclaveRules } from './rules';
+import { aCluster, at } from '#testing/builders.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { Replay } from '#testing/replay.ts';
+import { sourcesOf } from '#testing/rule-sources.ts';
+import { statedTime } from '#testing/stated-times.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import { slowly } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { conclaveRules } from './rules.ts';
 
 it('ruleFailed is raised while a rule throws, holds while disconnected, and clears when the rule works', async () => {
   const cluster = aCluster().withServers('n1');

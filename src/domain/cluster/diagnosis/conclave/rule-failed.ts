@@ -1,5 +1,5 @@
-import { bad, type FindingRule } from '../finding-rule';
-import { clusterSubject } from './cluster-subject';
+import { bad, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { clusterSubject } from './cluster-subject.ts';
 
 /** Another rule throws, so what it looks for goes unnoticed. */
 export const ruleFailed: FindingRule = ({ model, ruleErrors }) => {

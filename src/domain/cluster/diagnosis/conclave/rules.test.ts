@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../../testing/builders';
-import { Replay } from '../../../../testing/replay';
-import { ruleTable, type ClusterState } from '../../../../testing/rule-table';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../../base/ids';
-import type { PollRound } from '../../../replies/observation';
-import type { RuleSources } from '../rule-input';
+import { aCluster, at } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { ruleTable, type ClusterState } from '#testing/rule-table.ts';
+import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { PollRound } from '#domain/replies/observation.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 
 const day = 86_400_000;
 const three = aCluster().withServers('n1', 'n2', 'n3');

@@ -1,11 +1,17 @@
-import { evenDisconnected, everyPoll, needing, slowly, type ScheduledRule } from '../finding-rule';
-import { apiUnavailable } from './api-unavailable';
-import { clusterUnreachable } from './cluster-unreachable';
-import { pollsStored, subscriptionsLimited } from './own-footprint';
-import { consumersUnread, pollsFailing, portsUnread, repliesUnreadable } from './own-polls';
-import { accessLost, ownJwtExpiry, requestsDenied } from './own-user';
-import { ruleFailed } from './rule-failed';
-import { stateUnwritable } from './state-unwritable';
+import {
+  evenDisconnected,
+  everyPoll,
+  needing,
+  slowly,
+  type ScheduledRule,
+} from '#domain/cluster/diagnosis/finding-rule.ts';
+import { apiUnavailable } from './api-unavailable.ts';
+import { clusterUnreachable } from './cluster-unreachable.ts';
+import { pollsStored, subscriptionsLimited } from './own-footprint.ts';
+import { consumersUnread, pollsFailing, portsUnread, repliesUnreadable } from './own-polls.ts';
+import { accessLost, ownJwtExpiry, requestsDenied } from './own-user.ts';
+import { ruleFailed } from './rule-failed.ts';
+import { stateUnwritable } from './state-unwritable.ts';
 
 /** Whether Conclave itself can see the cluster, and save what it must. */
 export function conclaveRules(): readonly ScheduledRule[] {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { aCluster, at } from '../../../../testing/builders';
-import { Replay } from '../../../../testing/replay';
-import { sourcesOf } from '../../../../testing/rule-sources';
-import { statedTime } from '../../../../testing/stated-times';
-import { Diagnosis } from '../diagnosis';
-import { conclaveRules } from './rules';
+import { aCluster, at } from '#testing/builders.ts';
+import { Replay } from '#testing/replay.ts';
+import { sourcesOf } from '#testing/rule-sources.ts';
+import { statedTime } from '#testing/stated-times.ts';
+import { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import { conclaveRules } from './rules.ts';
 
 it.each(['live', 'reconnecting'] as const)('stateUnwritable follows the disk while the link is %s', (link) => {
   const cluster = aCluster().withServers('n1');

@@ -1,6 +1,6 @@
-import type { ConsumerName, StreamKey } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import type { EventClient } from '../../../replies/client-event';
+import type { ConsumerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { EventClient } from '#domain/replies/client-event.ts';
 
 /** How an expected stream or consumer was lost. */
 export interface Disappearance {

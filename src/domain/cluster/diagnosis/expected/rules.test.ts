@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
-import { accountId, consumerName, domainName, streamKey, streamName } from '../../../base/ids';
-import type { Deviation, Disappearance } from './deviation';
+import { aCluster, at } from '#testing/builders.ts';
+import { ruleTable, Watch, type ClusterState } from '#testing/rule-table.ts';
+import { accountId, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { Deviation, Disappearance } from './deviation.ts';
 
 const cluster = aCluster().withServers('n1', 'n2', 'n3');
 const client = { name: 'deployer', user: 'app', address: '10.0.0.7' };

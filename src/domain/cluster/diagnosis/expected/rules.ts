@@ -1,10 +1,16 @@
-import { consumerKey, streamPlace } from '../../../base/ids';
-import { keyOfHeld, lossFindingId } from '../../losses/loss';
-import type { FindingSubject } from '../finding';
-import { bad, slowly, type FindingCandidate, type FindingRule, type ScheduledRule } from '../finding-rule';
-import { latecomersFirst } from '../latecomers';
-import type { RuleInput } from '../rule-input';
-import type { Deviation } from './deviation';
+import { consumerKey, streamPlace } from '#domain/base/ids.ts';
+import { keyOfHeld, lossFindingId } from '#domain/cluster/losses/loss.ts';
+import type { FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import {
+  bad,
+  slowly,
+  type FindingCandidate,
+  type FindingRule,
+  type ScheduledRule,
+} from '#domain/cluster/diagnosis/finding-rule.ts';
+import { latecomersFirst } from '#domain/cluster/diagnosis/latecomers.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { Deviation } from './deviation.ts';
 
 /** With more affected streams than this, an account has one finding for all of them. */
 const maxStreamsApart = 10;

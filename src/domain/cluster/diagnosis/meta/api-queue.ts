@@ -1,11 +1,11 @@
-import type { DomainName } from '../../../base/ids';
-import { localMs, type DurationMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import { isNotResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { serverSubject } from '../subjects';
-import { domainsOf, metaReportsIn } from './meta-report';
+import type { DomainName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { domainsOf, metaReportsIn } from './meta-report.ts';
 
 /** Three polls, so that a burst is no finding (ms). */
 const lasting: DurationMs = 9000;

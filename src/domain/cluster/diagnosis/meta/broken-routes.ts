@@ -1,13 +1,13 @@
-import type { ClusterName, ServerName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import type { ClusterModel } from '../../model/cluster-model';
-import type { Leadership } from '../../raft/leadership';
-import type { TopologyLink } from '../../topology/topology-model';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { routeBrokenId } from '../subjects';
-import { clustersOf, endsOf, isSettled, linkName, maxLinkGap, serverSubjects } from './link-ends';
-import { oneWayRoute } from './one-way-route';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Leadership } from '#domain/cluster/raft/leadership.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { routeBrokenId } from '#domain/cluster/diagnosis/subjects.ts';
+import { clustersOf, endsOf, isSettled, linkName, maxLinkGap, serverSubjects } from './link-ends.ts';
+import { oneWayRoute } from './one-way-route.ts';
 
 /** Servers redial a route within about 2 s (ms). */
 const timeToRedial: DurationMs = 6000;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, clockSkew, peerRow, type TestCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
-import { serverName } from '../../../base/ids';
-import { serverMs } from '../../../base/time';
-import type { Observation } from '../../../replies/observation';
-import type { MetaFacts } from '../../../replies/raft';
-import { metaRules } from './rules';
+import { aCluster, at, clockSkew, peerRow, type TestCluster } from '#testing/builders.ts';
+import { ruleTable, Watch, type ClusterState, type RuleCase } from '#testing/rule-table.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import type { MetaFacts } from '#domain/replies/raft.ts';
+import { metaRules } from './rules.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const five = three.withServers('n4', 'n5');

@@ -1,12 +1,12 @@
-import type { ClusterName, ServerName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { ClusterModel } from '../../model/cluster-model';
-import { isInService } from '../../model/presence';
-import type { TopologyLink } from '../../topology/topology-model';
-import type { FindingCandidate } from '../finding-rule';
-import type { RuleSources } from '../rule-input';
-import { serverSubject } from '../subjects';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import type { FindingCandidate } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
 
 /** A server connects to the others within seconds of its start (ms). */
 const timeToConnect: DurationMs = 30_000;

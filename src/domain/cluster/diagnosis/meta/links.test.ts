@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState, type PolledMoment, type RuleCase } from '../../../../testing/rule-table';
-import { TestTopology } from '../../../../testing/topology';
-import type { VarzReply } from '../../../replies/servers';
-import { groupByCause } from '../causes';
-import { metaRules } from './rules';
+import { aCluster, at, type TestCluster } from '#testing/builders.ts';
+import { ruleTable, Watch, type ClusterState, type PolledMoment, type RuleCase } from '#testing/rule-table.ts';
+import { TestTopology } from '#testing/topology.ts';
+import type { VarzReply } from '#domain/replies/servers.ts';
+import { groupByCause } from '#domain/cluster/diagnosis/causes.ts';
+import { metaRules } from './rules.ts';
 
 const names = ['n1', 'n2', 'n3'];
 const three = aCluster().withServers(...names);

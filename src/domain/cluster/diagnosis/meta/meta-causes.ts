@@ -1,6 +1,6 @@
-import type { DomainName } from '../../../base/ids';
-import type { ClusterModel, MetaGroup } from '../../model/cluster-model';
-import { routeBrokenId, serverDownId } from '../subjects';
+import type { DomainName } from '#domain/base/ids.ts';
+import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
+import { routeBrokenId, serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
 
 export function metaSplitId(domain: DomainName): string {
   return `metaSplit:${domain}`;

@@ -1,11 +1,11 @@
-import type { DomainName, ServerId, ServerName } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { ClusterModel } from '../../model/cluster-model';
-import { hasAnnouncedShutdown, isNotResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { metaSubject } from '../subjects';
-import { electionCauses, metaSplitId } from './meta-causes';
+import type { DomainName, ServerId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { hasAnnouncedShutdown, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { metaSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { electionCauses, metaSplitId } from './meta-causes.ts';
 
 /** One run of a server as the leader. */
 interface Leader {

@@ -1,9 +1,9 @@
-import type { DurationMs } from '../../../base/time';
-import { isStuck } from '../../raft/leadership';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { metaSubject } from '../subjects';
-import { electionCauses } from './meta-causes';
-import { remoteDownId } from './missing-remotes';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isStuck } from '#domain/cluster/raft/leadership.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { metaSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { electionCauses } from './meta-causes.ts';
+import { remoteDownId } from './missing-remotes.ts';
 
 /** A leader transfer takes about 2 s, so gaps up to this are normal. */
 const normalGap: DurationMs = 5_000;

@@ -1,7 +1,7 @@
-import { isNotResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { oldestVersion } from '../oldest-version';
-import { metaSubject, serverDownId } from '../subjects';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { oldestVersion } from '#domain/cluster/diagnosis/oldest-version.ts';
+import { metaSubject, serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
 
 /** Too few meta peers respond to elect a leader, so nothing can be created or changed. */
 export const metaNoQuorum: FindingRule = ({ model }) =>

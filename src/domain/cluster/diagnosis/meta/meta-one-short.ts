@@ -1,7 +1,7 @@
-import { isOutOfService } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { metaSubject, serverDownId } from '../subjects';
-import { metaSizeId } from './meta-causes';
+import { isOutOfService } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { metaSubject, serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { metaSizeId } from './meta-causes.ts';
 
 /** Exactly a quorum of meta peers respond and others do not: one more failure stops all administration. */
 export const metaOneShort: FindingRule = ({ model: { metas } }) =>

@@ -1,13 +1,13 @@
-import { approximate } from '../../../base/count';
-import { localMs, type LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { MetaGroup, MetaPeer } from '../../model/cluster-model';
-import { isInService, isNotResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { metaSubject, routeBrokenId, serverDownId, serverSubject } from '../subjects';
-import { metaSizeId, metaSplitId } from './meta-causes';
-import { metaReportOf } from './meta-report';
-import { peerValues } from './peer-values';
+import { approximate } from '#domain/base/count.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { MetaGroup, MetaPeer } from '#domain/cluster/model/cluster-model.ts';
+import { isInService, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { metaSubject, routeBrokenId, serverDownId, serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { metaSizeId, metaSplitId } from './meta-causes.ts';
+import { metaReportOf } from './meta-report.ts';
+import { peerValues } from './peer-values.ts';
 
 /** A new server becomes a peer within seconds (ms). */
 const timeToJoin = 30_000;

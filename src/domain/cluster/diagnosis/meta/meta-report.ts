@@ -1,9 +1,9 @@
-import type { DomainName, ServerName } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import type { MetaFacts } from '../../../replies/raft';
-import type { ServerModel } from '../../model/cluster-model';
-import { isResponding } from '../../model/presence';
-import type { RuleSources } from '../rule-input';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { MetaFacts } from '#domain/replies/raft.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** One server's own view of its meta group. The model has only the leader's. */
 export interface MetaReport {

@@ -1,7 +1,7 @@
-import { isNotResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { metaSubject } from '../subjects';
-import { peerValues } from './peer-values';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { metaSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { peerValues } from './peer-values.ts';
 
 /** The meta group's quorum is below a majority for five minutes, which risks a split brain. */
 export const metaRescue: FindingRule = ({ model: { metas } }) =>

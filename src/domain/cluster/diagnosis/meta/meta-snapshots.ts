@@ -1,8 +1,8 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { metaSubject } from '../subjects';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { metaSubject } from '#domain/cluster/diagnosis/subjects.ts';
 
 /** An idle group takes no further snapshot, so its last one soon says nothing about the present (ms). */
 const maxSnapshotAge: DurationMs = 900_000;

@@ -1,12 +1,12 @@
-import type { DomainName } from '../../../base/ids';
-import { localMs, type DurationMs } from '../../../base/time';
-import { isNotResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { countingReports, restartedServers } from '../restart-grace';
-import type { RuleInput } from '../rule-input';
-import { metaSubject, routeBrokenId } from '../subjects';
-import { metaSplitId } from './meta-causes';
-import { domainsOf, metaReportsIn, type MetaReport } from './meta-report';
+import type { DomainName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs } from '#domain/base/time.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { countingReports, restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { metaSubject, routeBrokenId } from '#domain/cluster/diagnosis/subjects.ts';
+import { metaSplitId } from './meta-causes.ts';
+import { domainsOf, metaReportsIn, type MetaReport } from './meta-report.ts';
 
 /** Longer than a former leader keeps its claim once another has been elected (ms). */
 const settling: DurationMs = 15_000;

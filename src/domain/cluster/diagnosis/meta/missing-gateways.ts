@@ -1,11 +1,11 @@
-import type { ClusterName, ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { TopologyModel } from '../../topology/topology-model';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput, Surveyed } from '../rule-input';
-import { serverDownId } from '../subjects';
-import { isSettled, maxLinkGap, serverSubjects } from './link-ends';
+import type { ClusterName, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput, Surveyed } from '#domain/cluster/diagnosis/rule-input.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { isSettled, maxLinkGap, serverSubjects } from './link-ends.ts';
 
 /** A server dials another one of the remote cluster within seconds (ms). */
 const timeToRedial: DurationMs = 10_000;

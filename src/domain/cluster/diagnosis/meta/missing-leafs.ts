@@ -1,9 +1,9 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { thresholdFor, type Thresholds } from '../../../session/installation/thresholds';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { serverDownId } from '../subjects';
-import { maxLinkGap, serverSubjects } from './link-ends';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { thresholdFor, type Thresholds } from '#domain/session/installation/thresholds.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { maxLinkGap, serverSubjects } from './link-ends.ts';
 
 /** A leaf node whose hub has gone connects to another within seconds (ms). */
 const timeToRedial: DurationMs = 10_000;

@@ -1,8 +1,8 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import type { LeafFacts, VarzReply } from '../../../replies/servers';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { maxLinkGap, serverSubjects } from './link-ends';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { LeafFacts, VarzReply } from '#domain/replies/servers.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { maxLinkGap, serverSubjects } from './link-ends.ts';
 
 /** A leaf node dials its remotes every second or two (ms). */
 const timeToDial: DurationMs = 10_000;

@@ -1,11 +1,11 @@
-import type { ClusterName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import { contactStatus } from '../../raft/replica-status';
-import { bad, unknown, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { routeBrokenId } from '../subjects';
-import { isSettled, serverSubjects } from './link-ends';
-import { metaReportOf } from './meta-report';
+import type { ClusterName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { contactStatus } from '#domain/cluster/raft/replica-status.ts';
+import { bad, unknown, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { routeBrokenId } from '#domain/cluster/diagnosis/subjects.ts';
+import { isSettled, serverSubjects } from './link-ends.ts';
+import { metaReportOf } from './meta-report.ts';
 
 /**
  * A follower that receives nothing from its leader gives it up within 9 s (ms).

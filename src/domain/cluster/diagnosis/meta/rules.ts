@@ -1,18 +1,18 @@
-import { everyPoll, slowly, type ScheduledRule } from '../finding-rule';
-import { apiQueue } from './api-queue';
-import { brokenRoutes } from './broken-routes';
-import { missingGateways } from './missing-gateways';
-import { missingLeafs } from './missing-leafs';
-import { missingRemotes } from './missing-remotes';
-import { metaLeaderless } from './meta-leaderless';
-import { metaLeaderUnstable } from './meta-leader-unstable';
-import { metaNoQuorum } from './meta-no-quorum';
-import { metaOneShort } from './meta-one-short';
-import { metaNotPeer, metaPeerBehind, metaPeerGone, metaSizeWrong } from './meta-peers';
-import { metaRescue } from './meta-rescue';
-import { metaLogLarge, metaSnapshotSlow } from './meta-snapshots';
-import { metaSplit } from './meta-split';
-import { linkCongested, routeSlow } from './slow-links';
+import { everyPoll, slowly, type ScheduledRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { apiQueue } from './api-queue.ts';
+import { brokenRoutes } from './broken-routes.ts';
+import { missingGateways } from './missing-gateways.ts';
+import { missingLeafs } from './missing-leafs.ts';
+import { missingRemotes } from './missing-remotes.ts';
+import { metaLeaderless } from './meta-leaderless.ts';
+import { metaLeaderUnstable } from './meta-leader-unstable.ts';
+import { metaNoQuorum } from './meta-no-quorum.ts';
+import { metaOneShort } from './meta-one-short.ts';
+import { metaNotPeer, metaPeerBehind, metaPeerGone, metaSizeWrong } from './meta-peers.ts';
+import { metaRescue } from './meta-rescue.ts';
+import { metaLogLarge, metaSnapshotSlow } from './meta-snapshots.ts';
+import { metaSplit } from './meta-split.ts';
+import { linkCongested, routeSlow } from './slow-links.ts';
 
 export function metaRules(): readonly ScheduledRule[] {
   const urgent = [metaLeaderless, metaNoQuorum, metaOneShort, metaRescue, metaSplit, metaLeaderUnstable(), apiQueue];

@@ -1,12 +1,18 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs } from '../../../base/time';
-import { isAtLeast, type Version } from '../../../base/version';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { TopologyLink } from '../../topology/topology-model';
-import { bad, unknown, type FindingCandidate, type FindingRule, type RuleResult } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { routeBrokenId, serverDownId } from '../subjects';
-import { clustersOf, endsOf, linkName, maxLinkGap, serverSubjects } from './link-ends';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import {
+  bad,
+  unknown,
+  type FindingCandidate,
+  type FindingRule,
+  type RuleResult,
+} from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { routeBrokenId, serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { clustersOf, endsOf, linkName, maxLinkGap, serverSubjects } from './link-ends.ts';
 
 /** Before this version, the round-trip time of a busy route is measured only once an hour. */
 const regularPings: Version = { major: 2, minor: 10, patch: 0, pre: '' };

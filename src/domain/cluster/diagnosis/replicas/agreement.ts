@@ -1,17 +1,17 @@
-import { deepEqual } from '../../../base/equality';
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ReportedConsumer, ReportedConsumerConfig, ReportedStreamConfig } from '../../../replies/jsz';
-import type { GroupFacts } from '../../../replies/raft';
-import { blocksIn } from '../../assembly/assemble';
-import type { StreamRecord } from '../../assembly/stream-record';
-import type { ClusterModel, StreamModel } from '../../model/cluster-model';
-import { consumersOf } from '../../model/stream-consumers';
-import { peerIdOf } from '../../raft/peer-id';
-import type { FindingRule } from '../finding-rule';
-import { countingReports, restartedServers } from '../restart-grace';
-import { about, serverCauses, type JudgedAsset } from './assets';
-import { Suspects } from './suspects';
+import { deepEqual } from '#domain/base/equality.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ReportedConsumer, ReportedConsumerConfig, ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import type { GroupFacts } from '#domain/replies/raft.ts';
+import { blocksIn } from '#domain/cluster/assembly/assemble.ts';
+import type { StreamRecord } from '#domain/cluster/assembly/stream-record.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { countingReports, restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { about, serverCauses, type JudgedAsset } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 /** What one server reports about its replica of a stream or consumer. */
 interface Report<Config> {

@@ -1,10 +1,10 @@
-import type { DomainName, ServerName } from '../../../base/ids';
-import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
-import { isOutOfService } from '../../model/presence';
-import { isNearlyFull } from '../../model/storage';
-import type { FindingCandidate } from '../finding-rule';
-import { consumerSubject, routeBrokenId, serverDownId, streamSubject } from '../subjects';
-import type { Some } from './suspects';
+import type { DomainName, ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isOutOfService } from '#domain/cluster/model/presence.ts';
+import { isNearlyFull } from '#domain/cluster/model/storage.ts';
+import type { FindingCandidate } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { consumerSubject, routeBrokenId, serverDownId, streamSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import type { Some } from './suspects.ts';
 
 /** What has a Raft group and replicas. */
 export type JudgedAsset = StreamModel | ConsumerModel;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { aConsumer, at, peerRow, type TestCluster } from '../../../../testing/builders';
-import { disconnected, reporting, threeServers, withOrders } from '../../../../testing/replica-states';
-import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
-import { accountId, serverName, streamName } from '../../../base/ids';
-import type { ReportedConsumerConfig } from '../../../replies/jsz';
-import type { PeerFacts } from '../../../replies/raft';
-import { replicaCodes } from './codes';
-import { replicaRules } from './rules';
+import { aConsumer, at, peerRow, type TestCluster } from '#testing/builders.ts';
+import { disconnected, reporting, threeServers, withOrders } from '#testing/replica-states.ts';
+import { ruleTable, Watch, type ClusterState, type RuleCase } from '#testing/rule-table.ts';
+import { accountId, serverName, streamName } from '#domain/base/ids.ts';
+import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import type { PeerFacts } from '#domain/replies/raft.ts';
+import { replicaCodes } from './codes.ts';
+import { replicaRules } from './rules.ts';
 
 const single = threeServers.withStream('LOGS', ['n3'], { config: true });
 const cut = withOrders.changeStream('ORDERS', { rows: { n3: { active: 15_000 } } });

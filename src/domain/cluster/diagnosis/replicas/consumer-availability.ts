@@ -1,12 +1,12 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
-import { isLasting } from '../../model/consumer-plan';
-import { consumersWhere } from '../../model/stream-consumers';
-import type { FindingRule } from '../finding-rule';
-import { countingReports, restartedServers } from '../restart-grace';
-import { about, isAway, isDetached, serverCauses, serversAway, serversOf } from './assets';
-import { Suspects } from './suspects';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
+import { consumersWhere } from '#domain/cluster/model/stream-consumers.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { countingReports, restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { about, isAway, isDetached, serverCauses, serversAway, serversOf } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 interface Member {
   readonly asset: ConsumerModel;

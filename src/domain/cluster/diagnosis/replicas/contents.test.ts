@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { TestCluster } from '../../../../testing/builders';
-import { disconnected, reporting, withOrders } from '../../../../testing/replica-states';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { serverName } from '../../../base/ids';
-import type { StreamState } from '../../../replies/jsz';
-import { replicaRules } from './rules';
+import type { TestCluster } from '#testing/builders.ts';
+import { disconnected, reporting, withOrders } from '#testing/replica-states.ts';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
+import { serverName } from '#domain/base/ids.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import { replicaRules } from './rules.ts';
 
 const holding = (cluster: TestCluster, states: Record<string, Partial<StreamState>>) =>
   reporting(cluster, (server, { state }) => ({ state: { ...state, ...states[server] } }));

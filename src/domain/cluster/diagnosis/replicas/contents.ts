@@ -1,17 +1,17 @@
-import { add, approximate, compare, max, subtract, type Count } from '../../../base/count';
-import type { ServerName, StreamKey } from '../../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../../base/time';
-import type { StreamState } from '../../../replies/jsz';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
-import { isEmptyReplica } from '../../raft/store-status';
-import type { FindingCandidate, FindingRule } from '../finding-rule';
-import { oldestVersion } from '../oldest-version';
-import { countingReports, restartedServers } from '../restart-grace';
-import { serverDownId } from '../subjects';
-import { about, worstFirst } from './assets';
-import { Suspects } from './suspects';
-import { describeVerified, verifiedDifference, type Verified } from './verified';
+import { add, approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamState } from '#domain/replies/jsz.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isEmptyReplica } from '#domain/cluster/raft/store-status.ts';
+import type { FindingCandidate, FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { oldestVersion } from '#domain/cluster/diagnosis/oldest-version.ts';
+import { countingReports, restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import { about, worstFirst } from './assets.ts';
+import { Suspects } from './suspects.ts';
+import { describeVerified, verifiedDifference, type Verified } from './verified.ts';
 
 /*
  * Replicas report at different moments, so those of a busy stream never show the same state. But they all pass through

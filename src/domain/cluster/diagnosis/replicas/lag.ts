@@ -1,13 +1,13 @@
-import { approximate } from '../../../base/count';
-import type { ServerName } from '../../../base/ids';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
-import { consumersWhere } from '../../model/stream-consumers';
-import { isEmptyReplica } from '../../raft/store-status';
-import type { FindingCandidate, FindingRule } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { about, isDetached, serverCauses, worstFirst, type JudgedAsset } from './assets';
-import { Suspects, type Some } from './suspects';
+import { approximate } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersWhere } from '#domain/cluster/model/stream-consumers.ts';
+import { isEmptyReplica } from '#domain/cluster/raft/store-status.ts';
+import type { FindingCandidate, FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { about, isDetached, serverCauses, worstFirst, type JudgedAsset } from './assets.ts';
+import { Suspects, type Some } from './suspects.ts';
 
 interface Member {
   readonly asset: JudgedAsset;

@@ -1,11 +1,11 @@
-import type { ServerName, StreamKey } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { StreamModel } from '../../model/cluster-model';
-import type { FindingRule } from '../finding-rule';
-import { restartedServers } from '../restart-grace';
-import { about, isAway, serverCauses, serversOf, worstFirst } from './assets';
-import { Suspects } from './suspects';
+import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { about, isAway, serverCauses, serversOf, worstFirst } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 interface Member {
   readonly asset: StreamModel;

@@ -1,12 +1,12 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import type { ServerModel } from '../../model/cluster-model';
-import { isInService } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { restartedServers } from '../restart-grace';
-import { serverSubject } from '../subjects';
-import { serversOf } from './assets';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { serversOf } from './assets.ts';
 
 const settlingTime: DurationMs = 60_000;
 /** A surplus of this many leaders is never worth a step-down. */

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../../testing/builders';
-import { disconnected, threeServers, withOrders } from '../../../../testing/replica-states';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
-import { streamsIn } from '../../inventory/inventory';
-import { isHeld, type Loss, type LossCode } from '../../losses/loss';
-import { advanceIncidents } from '../incident-board';
-import type { RuleSources } from '../rule-input';
-import { replicaRules } from './rules';
+import { at } from '#testing/builders.ts';
+import { disconnected, threeServers, withOrders } from '#testing/replica-states.ts';
+import { ruleTable, Watch } from '#testing/rule-table.ts';
+import { streamsIn } from '#domain/cluster/inventory/inventory.ts';
+import { isHeld, type Loss, type LossCode } from '#domain/cluster/losses/loss.ts';
+import { advanceIncidents } from '#domain/cluster/diagnosis/incident-board.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { replicaRules } from './rules.ts';
 
 const before = streamsIn(new Watch().keep(withOrders, 2000).replay.picture.inventory).filter(isHeld);
 const lost = (code: LossCode, cause?: Loss['cause']) =>

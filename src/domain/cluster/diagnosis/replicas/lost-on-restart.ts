@@ -1,11 +1,11 @@
-import { approximate } from '../../../base/count';
-import { localMs, type LocalMs } from '../../../base/time';
-import type { RememberedStream } from '../../inventory/inventory';
-import { droppedId, keyOfHeld, lossFindingId, type Loss } from '../../losses/loss';
-import type { ClusterModel } from '../../model/cluster-model';
-import { clusterSubject } from '../conclave/cluster-subject';
-import type { FindingSubject, FindingValue } from '../finding';
-import { bad, type FindingRule, type RuleResult } from '../finding-rule';
+import { approximate } from '#domain/base/count.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
+import type { RememberedStream } from '#domain/cluster/inventory/inventory.ts';
+import { droppedId, keyOfHeld, lossFindingId, type Loss } from '#domain/cluster/losses/loss.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { clusterSubject } from '#domain/cluster/diagnosis/conclave/cluster-subject.ts';
+import type { FindingSubject, FindingValue } from '#domain/cluster/diagnosis/finding.ts';
+import { bad, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
 
 /** In the evidence. The guide lists all. */
 const maxNamed = 5;

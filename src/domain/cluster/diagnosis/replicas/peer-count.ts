@@ -1,11 +1,11 @@
-import type { Count } from '../../../base/count';
-import type { DurationMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import { configuredAt } from '../../assembly/reports';
-import type { ReplicaModel, StreamModel } from '../../model/cluster-model';
-import type { FindingRule } from '../finding-rule';
-import { about, serverCauses, serversOf } from './assets';
-import { Suspects } from './suspects';
+import type { Count } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { configuredAt } from '#domain/cluster/assembly/reports.ts';
+import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { about, serverCauses, serversOf } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 interface Member {
   readonly asset: StreamModel;

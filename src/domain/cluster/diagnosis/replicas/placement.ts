@@ -1,11 +1,16 @@
-import type { DurationMs } from '../../../base/time';
-import type { ServerModel, StreamModel } from '../../model/cluster-model';
-import { isZoneTag, zoneKinds } from '../../model/zones';
-import { constraintsOf, obstacles, placementContext, type PlacementContext } from '../../placement/constraints';
-import type { Finding } from '../finding';
-import type { FindingRule } from '../finding-rule';
-import { about, serversOf } from './assets';
-import { Suspects } from './suspects';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isZoneTag, zoneKinds } from '#domain/cluster/model/zones.ts';
+import {
+  constraintsOf,
+  obstacles,
+  placementContext,
+  type PlacementContext,
+} from '#domain/cluster/placement/constraints.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { about, serversOf } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 const severities = {
   uniqueTagShared: 'P2',

@@ -1,16 +1,22 @@
-import { everyPoll, needing, slowly, type FindingRule, type ScheduledRule } from '../finding-rule';
-import { replicasDisagree } from './agreement';
-import { consumerAvailability } from './consumer-availability';
-import { replicasDiffer } from './contents';
-import { replicaBehind } from './lag';
-import { leaderUnstable } from './leader-changes';
-import { haAssets, leadersUneven } from './load';
-import { clusterUnrecognised, lostOnRestart } from './lost-on-restart';
-import { reconfigurationStuck, replicaCountShort } from './peer-count';
-import { placementProblems } from './placement';
-import { streamAvailability } from './stream-availability';
-import { streamOffline } from './stream-offline';
-import { temporarySettings } from './temporary-settings';
+import {
+  everyPoll,
+  needing,
+  slowly,
+  type FindingRule,
+  type ScheduledRule,
+} from '#domain/cluster/diagnosis/finding-rule.ts';
+import { replicasDisagree } from './agreement.ts';
+import { consumerAvailability } from './consumer-availability.ts';
+import { replicasDiffer } from './contents.ts';
+import { replicaBehind } from './lag.ts';
+import { leaderUnstable } from './leader-changes.ts';
+import { haAssets, leadersUneven } from './load.ts';
+import { clusterUnrecognised, lostOnRestart } from './lost-on-restart.ts';
+import { reconfigurationStuck, replicaCountShort } from './peer-count.ts';
+import { placementProblems } from './placement.ts';
+import { streamAvailability } from './stream-availability.ts';
+import { streamOffline } from './stream-offline.ts';
+import { temporarySettings } from './temporary-settings.ts';
 
 export function replicaRules(): readonly ScheduledRule[] {
   return [

@@ -1,13 +1,13 @@
-import type { ServerName } from '../../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
-import { currentListing } from '../../facts/listing';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
-import { isInService } from '../../model/presence';
-import type { FindingCandidate, FindingRule } from '../finding-rule';
-import { countingReports, restartedServers } from '../restart-grace';
-import type { RuleInput } from '../rule-input';
-import { about, isAway, isDetached, serverCauses, serversAway, serversOf } from './assets';
-import { Suspects, type Some } from './suspects';
+import type { ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { currentListing } from '#domain/cluster/facts/listing.ts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isInService } from '#domain/cluster/model/presence.ts';
+import type { FindingCandidate, FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { countingReports, restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { about, isAway, isDetached, serverCauses, serversAway, serversOf } from './assets.ts';
+import { Suspects, type Some } from './suspects.ts';
 
 type Kind = 'streamUnreachable' | 'streamNoQuorum' | 'streamLeaderless' | 'streamReduced';
 

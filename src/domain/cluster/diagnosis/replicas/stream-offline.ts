@@ -1,7 +1,7 @@
-import type { StreamModel } from '../../model/cluster-model';
-import type { FindingRule } from '../finding-rule';
-import { about } from './assets';
-import { Suspects } from './suspects';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { about } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 /** Servers do not run streams created by a newer version. One finding for each domain covers them all. */
 export function streamOffline(): FindingRule {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../../testing/builders';
-import { shortestPeriods } from '../../../replies/observation';
-import { Suspects } from './suspects';
+import { at } from '#testing/builders.ts';
+import { shortestPeriods } from '#domain/replies/observation.ts';
+import { Suspects } from './suspects.ts';
 
 it('puts a member first that joins its group much later', () => {
   const suspects = new Suspects<string>();

@@ -1,8 +1,8 @@
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ClusterModel } from '../../model/cluster-model';
-import { maxAgeOf } from '../../model/poll-age';
-import { maxEvidenceGap, type FindingCandidate, type RuleResult } from '../finding-rule';
-import { latecomersFirst } from '../latecomers';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
+import { maxEvidenceGap, type FindingCandidate, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { latecomersFirst } from '#domain/cluster/diagnosis/latecomers.ts';
 
 export type Some<Member> = readonly [Member, ...Member[]];
 

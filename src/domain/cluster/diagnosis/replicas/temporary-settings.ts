@@ -1,10 +1,10 @@
-import type { DurationMs } from '../../../base/time';
-import { configuredAt } from '../../assembly/reports';
-import type { StreamModel } from '../../model/cluster-model';
-import { realSettingsOf } from '../../model/real-settings';
-import type { FindingRule } from '../finding-rule';
-import { about } from './assets';
-import { Suspects } from './suspects';
+import type { DurationMs } from '#domain/base/time.ts';
+import { configuredAt } from '#domain/cluster/assembly/reports.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { about } from './assets.ts';
+import { Suspects } from './suspects.ts';
 
 /** The Conclave that moves a stream sets it back within seconds after its replicas are in sync (ms). */
 const settlingTime: DurationMs = 60_000;

@@ -1,10 +1,10 @@
-import type { TestCluster } from '../../../../testing/builders';
-import { disconnected, reporting, threeServers, withOrders, withTotals } from '../../../../testing/replica-states';
-import { ruleTable, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
-import { serverName } from '../../../base/ids';
-import { realSettingsKey } from '../../../base/temporary-settings';
-import type { ReportedStream } from '../../../replies/jsz';
-import { replicaRules } from './rules';
+import type { TestCluster } from '#testing/builders.ts';
+import { disconnected, reporting, threeServers, withOrders, withTotals } from '#testing/replica-states.ts';
+import { ruleTable, type ClusterState, type RuleCase } from '#testing/rule-table.ts';
+import { serverName } from '#domain/base/ids.ts';
+import { realSettingsKey } from '#domain/base/temporary-settings.ts';
+import type { ReportedStream } from '#domain/replies/jsz.ts';
+import { replicaRules } from './rules.ts';
 
 const all = ['n1', 'n2', 'n3'];
 

@@ -1,10 +1,15 @@
-import type { ServerName } from '../../../base/ids';
-import type { ClusterModel, StreamModel } from '../../model/cluster-model';
-import { isOfStream, rebuildSource, sequencesOf, type DatedComparison } from '../../verification/comparison';
-import type { FindingCandidate } from '../finding-rule';
-import { oldestVersion } from '../oldest-version';
-import type { RuleInput } from '../rule-input';
-import { about } from './assets';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import {
+  isOfStream,
+  rebuildSource,
+  sequencesOf,
+  type DatedComparison,
+} from '#domain/cluster/verification/comparison.ts';
+import type { FindingCandidate } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { oldestVersion } from '#domain/cluster/diagnosis/oldest-version.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { about } from './assets.ts';
 
 /** A stream whose latest verification found a difference. */
 export interface Verified {

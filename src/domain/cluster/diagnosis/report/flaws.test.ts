@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../../testing/builders';
-import { modelOf } from '../../../../testing/replay';
-import { sourcesOf } from '../../../../testing/rule-sources';
-import { emptyFacts } from '../../facts/facts';
-import { flawsOf } from './flaws';
+import { aCluster } from '#testing/builders.ts';
+import { modelOf } from '#testing/replay.ts';
+import { sourcesOf } from '#testing/rule-sources.ts';
+import { emptyFacts } from '#domain/cluster/facts/facts.ts';
+import { flawsOf } from './flaws.ts';
 
 function redundancyOf(servers: readonly object[]) {
   const cluster = servers.reduce(

@@ -1,13 +1,13 @@
-import { compareNames } from '../../../../lib/compare-names';
-import type { ServerName } from '../../../base/ids';
-import type { ListenerFacts, VarzReply } from '../../../replies/servers';
-import { failureGroups } from '../../model/failure-groups';
-import { metaFailureGroups } from '../../model/resilience';
-import { criticalVoters, stopsWithout } from '../../model/usable-votes';
-import { zoneKinds } from '../../model/zones';
-import type { Severity } from '../finding';
-import type { RuleSources } from '../rule-input';
-import type { ReadinessItemId } from './items';
+import { compareNames } from '#lib/compare-names.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { ListenerFacts, VarzReply } from '#domain/replies/servers.ts';
+import { failureGroups } from '#domain/cluster/model/failure-groups.ts';
+import { metaFailureGroups } from '#domain/cluster/model/resilience.ts';
+import { criticalVoters, stopsWithout } from '#domain/cluster/model/usable-votes.ts';
+import { zoneKinds } from '#domain/cluster/model/zones.ts';
+import type { Severity } from '#domain/cluster/diagnosis/finding.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { ReadinessItemId } from './items.ts';
 
 /** What is wrong with a set-up, but is no incident, and so appears only in the report. */
 export interface SetupFlaw {

@@ -1,7 +1,7 @@
-import type { AccessLevel } from '../../../session/access/levels';
-import { isResponding } from '../../model/presence';
-import type { RuleSources } from '../rule-input';
-import type { ItemSource } from './items';
+import type { AccessLevel } from '#domain/session/access/levels.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { ItemSource } from './items.ts';
 
 /** Why an item is unchecked. */
 export type ReadinessGap =

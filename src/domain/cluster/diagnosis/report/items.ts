@@ -1,4 +1,4 @@
-import type { FindingCode } from '../codes';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
 
 /** What must be known for an item to pass. */
 export type ItemSource =

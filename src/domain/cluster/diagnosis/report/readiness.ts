@@ -1,11 +1,11 @@
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { TopologyLink } from '../../topology/topology-model';
-import type { FindingCode } from '../codes';
-import { maxFindingsPerRule, type Diagnosis } from '../diagnosis';
-import type { Finding } from '../finding';
-import { flawsOf, type AnonymousAttempt, type SetupFlaw } from './flaws';
-import { gapIn, type GapSources, type ReadinessGap } from './gaps';
-import { readinessItems, type ItemSource, type ReadinessItemId } from './items';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { maxFindingsPerRule, type Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import { flawsOf, type AnonymousAttempt, type SetupFlaw } from './flaws.ts';
+import { gapIn, type GapSources, type ReadinessGap } from './gaps.ts';
+import { readinessItems, type ItemSource, type ReadinessItemId } from './items.ts';
 
 /** Whether a cluster, or a tenant's account, is fit for production. */
 export interface Readiness {

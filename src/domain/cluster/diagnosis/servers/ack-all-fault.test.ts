@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ConsumerModel, ServerModel } from '../../model/cluster-model';
-import { consumersAtRisk } from './ack-all-fault';
+import type { ConsumerModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersAtRisk } from './ack-all-fault.ts';
 
 it.each([
   ['2.12.15', 'all', 5, 1],

@@ -1,5 +1,5 @@
-import { isAtLeast, parseVersion } from '../../../base/version';
-import type { ConsumerModel, ServerModel } from '../../model/cluster-model';
+import { isAtLeast, parseVersion } from '#domain/base/version.ts';
+import type { ConsumerModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 
 /**
  * With the ack policy `all`, these versions treat the removal of a message that awaits its ack as an ack of all earlier

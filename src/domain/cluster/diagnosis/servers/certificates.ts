@@ -1,6 +1,6 @@
-import { localMs, type DurationMs, type ServerMs } from '../../../base/time';
-import type { FindingRule } from '../finding-rule';
-import { serversRule } from './servers-rule';
+import { localMs, type DurationMs, type ServerMs } from '#domain/base/time.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serversRule } from './servers-rule.ts';
 
 /** Automatic renewal is usual with a half or a third of the lifetime left. With these shares left, it has failed. */
 const shares = { 'tls-cert-warn': 0.2, 'tls-cert-critical': 0.1 } as const;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../../../../testing/builders';
-import { Watch } from '../../../../testing/rule-table';
+import { aCluster } from '#testing/builders.ts';
+import { Watch } from '#testing/rule-table.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const flagged = three.kill('n3').withMetaRow('n3', { active: 60_000, current: false, offline: true });

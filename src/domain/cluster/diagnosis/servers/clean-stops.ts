@@ -1,7 +1,7 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ServerModel } from '../../model/cluster-model';
-import type { RuleInput } from '../rule-input';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** Well below the 150 s after which a crashed server is flagged offline too (ms). */
 const flaggedWithin: DurationMs = 60_000;

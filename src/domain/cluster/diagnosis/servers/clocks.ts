@@ -1,10 +1,10 @@
-import type { ServerId, ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ClusterFacts } from '../../facts/facts';
-import type { ClusterModel, ServerModel } from '../../model/cluster-model';
-import { isResponding } from '../../model/presence';
-import type { FindingRule } from '../finding-rule';
-import { serversRule } from './servers-rule';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serversRule } from './servers-rule.ts';
 
 /** How far a server's clock is ahead of Conclave's. */
 interface ClockOffset {

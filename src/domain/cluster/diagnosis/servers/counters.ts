@@ -1,8 +1,8 @@
-import { approximate, type Count } from '../../../base/count';
-import type { ServerId, ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ServerModel } from '../../model/cluster-model';
-import { maxEvidenceGap } from '../finding-rule';
+import { approximate, type Count } from '#domain/base/count.ts';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { maxEvidenceGap } from '#domain/cluster/diagnosis/finding-rule.ts';
 
 interface Sample {
   readonly at: LocalMs;

@@ -1,5 +1,5 @@
-import type { FindingRule } from '../finding-rule';
-import { serversRule } from './servers-rule';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serversRule } from './servers-rule.ts';
 
 /** Two processes respond under one name. A peer id is a hash of the name, so in one domain they count as one peer. */
 export function duplicateName(): FindingRule {

@@ -1,9 +1,9 @@
-import { oncePer } from '../../../../lib/once-per';
-import type { ClusterModel, ServerModel } from '../../model/cluster-model';
-import { consumersWhere } from '../../model/stream-consumers';
-import type { FindingRule } from '../finding-rule';
-import { ackAllVersions, acksAllOn, isInRange, type VersionRange } from './ack-all-fault';
-import { serversRule, type Complaint } from './servers-rule';
+import { oncePer } from '#lib/once-per.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersWhere } from '#domain/cluster/model/stream-consumers.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { ackAllVersions, acksAllOn, isInRange, type VersionRange } from './ack-all-fault.ts';
+import { serversRule, type Complaint } from './servers-rule.ts';
 
 interface KnownFault extends Pick<Complaint, 'code' | 'severity'>, VersionRange {
   /** Whether the server uses what is faulty. Default: every server does. */

@@ -1,7 +1,7 @@
-import { approximate } from '../../../base/count';
-import type { FindingRule } from '../finding-rule';
-import { Counters, minute, perMinute } from './counters';
-import { serversRule, type Judged, type ServerVerdict } from './servers-rule';
+import { approximate } from '#domain/base/count.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { Counters, minute, perMinute } from './counters.ts';
+import { serversRule, type Judged, type ServerVerdict } from './servers-rule.ts';
 
 /** Peaks are normal, so all of these but the connection limit must last for `load-for`. */
 export function loadRules(): readonly FindingRule[] {

@@ -1,7 +1,7 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ClusterModel, ServerModel } from '../../model/cluster-model';
-import { isResponding } from '../../model/presence';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
 
 /** A replacement can be up before the loss of its predecessor is noticed (ms). */
 const overlap: DurationMs = 10_000;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { n3Dead, reporting, three, type Reported } from '../../../../testing/server-states';
-import { TrendRecorder } from '../../../../testing/trends';
-import { serverRules } from './rules';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
+import { n3Dead, reporting, three, type Reported } from '#testing/server-states.ts';
+import { TrendRecorder } from '#testing/trends.ts';
+import { serverRules } from './rules.ts';
 
 const good = reporting();
 const common = { good, unknown: n3Dead };

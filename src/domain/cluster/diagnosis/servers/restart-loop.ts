@@ -1,9 +1,9 @@
-import type { ServerId, ServerName } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
-import { isResponding } from '../../model/presence';
-import { bad, unknown, type FindingRule } from '../finding-rule';
-import { serverSubject } from '../subjects';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
 
 export function restartLoopId(server: ServerName): string {
   return `restartLoop:${server}`;

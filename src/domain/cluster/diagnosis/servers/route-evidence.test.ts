@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { serverName } from '../../../base/ids';
-import { localMs } from '../../../base/time';
-import type { TopologyLinkState } from '../../topology/topology-model';
-import type { RuleSources } from '../rule-input';
-import { routeEvidence, type RouteFate } from './route-evidence';
+import { serverName } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
+import type { TopologyLinkState } from '#domain/cluster/topology/topology-model.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { routeEvidence, type RouteFate } from './route-evidence.ts';
 
 /** Seconds since the server's last response, and the state of the route to it. */
 type RoutePoll = readonly [number, TopologyLinkState];

@@ -1,7 +1,7 @@
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { Finding } from '../finding';
-import type { RuleSources } from '../rule-input';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** A server may have lived for one more liveness poll, and a poll of the routes waits a second for it (ms). */
 const lastBreath: DurationMs = 3500;

@@ -1,15 +1,15 @@
-import { everyPoll, slowly, type ScheduledRule } from '../finding-rule';
-import { certificateExpiry } from './certificates';
-import { clocksApart } from './clocks';
-import { duplicateName } from './duplicate-name';
-import { knownFault } from './known-faults';
-import { loadRules } from './load';
-import { restartLoop } from './restart-loop';
-import { serverDown } from './server-down';
-import { serverUnhealthy } from './server-unhealthy';
-import { lazySync, settingsDiffer, versionsDiffer } from './settings';
-import { slowConsumerRules } from './slow-consumers';
-import { storageRules } from './storage';
+import { everyPoll, slowly, type ScheduledRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { certificateExpiry } from './certificates.ts';
+import { clocksApart } from './clocks.ts';
+import { duplicateName } from './duplicate-name.ts';
+import { knownFault } from './known-faults.ts';
+import { loadRules } from './load.ts';
+import { restartLoop } from './restart-loop.ts';
+import { serverDown } from './server-down.ts';
+import { serverUnhealthy } from './server-unhealthy.ts';
+import { lazySync, settingsDiffer, versionsDiffer } from './settings.ts';
+import { slowConsumerRules } from './slow-consumers.ts';
+import { storageRules } from './storage.ts';
 
 export function serverRules(): readonly ScheduledRule[] {
   return [

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { at, clockSkew } from '../../../../testing/builders';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { linkDown, n3Dead, reporting, three, varzOf } from '../../../../testing/server-states';
-import { accountId, serverId, serverName, streamName } from '../../../base/ids';
-import { serverMs } from '../../../base/time';
-import type { Observation } from '../../../replies/observation';
-import { serverRules } from './rules';
+import { at, clockSkew } from '#testing/builders.ts';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
+import { linkDown, n3Dead, reporting, three, varzOf } from '#testing/server-states.ts';
+import { accountId, serverId, serverName, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { serverRules } from './rules.ts';
 
 const good = reporting();
 const dead = three.kill('n3').withMetaRow('n3', { active: 60_000, current: false });

@@ -1,15 +1,15 @@
-import type { ServerId, ServerName } from '../../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
-import type { HealthError } from '../../../replies/servers';
-import type { ClusterModel, ServerModel } from '../../model/cluster-model';
-import { bad, unknown, type FindingRule } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
-import { cleanStops } from './clean-stops';
-import { Newcomers } from './newcomers';
-import { restartLoopId } from './restart-loop';
-import { routeEvidence } from './route-evidence';
-import type { ServerVerdict } from './servers-rule';
+import type { ServerId, ServerName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { HealthError } from '#domain/replies/servers.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { routeBrokenId, serverDownId, serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { cleanStops } from './clean-stops.ts';
+import { Newcomers } from './newcomers.ts';
+import { restartLoopId } from './restart-loop.ts';
+import { routeEvidence } from './route-evidence.ts';
+import type { ServerVerdict } from './servers-rule.ts';
 
 /**
  * A server is out of service: it does not respond, is leaving, or stores nothing. All of these are one finding, which

@@ -1,13 +1,13 @@
-import { streamKey } from '../../../base/ids';
-import type { HealthError } from '../../../replies/servers';
-import { vanishedId } from '../../losses/loss';
-import type { ClusterModel, ServerModel } from '../../model/cluster-model';
-import { isUnhealthy } from '../../model/health';
-import { isInService, isOutOfService } from '../../model/presence';
-import { bad, unknown, type FindingRule } from '../finding-rule';
-import { restartedServers } from '../restart-grace';
-import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
-import { isDisabled, isWriteError } from './server-down';
+import { streamKey } from '#domain/base/ids.ts';
+import type { HealthError } from '#domain/replies/servers.ts';
+import { vanishedId } from '#domain/cluster/losses/loss.ts';
+import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isUnhealthy } from '#domain/cluster/model/health.ts';
+import { isInService, isOutOfService } from '#domain/cluster/model/presence.ts';
+import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
+import { routeBrokenId, serverDownId, serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { isDisabled, isWriteError } from './server-down.ts';
 
 /** A server reports itself unhealthy for a reason not shown elsewhere. After a start, it has time to recover. */
 export const serverUnhealthy: FindingRule = (input) => {

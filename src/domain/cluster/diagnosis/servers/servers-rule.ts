@@ -1,13 +1,13 @@
-import type { ServerName } from '../../../base/ids';
-import type { LocalMs } from '../../../base/time';
-import type { VarzReply } from '../../../replies/servers';
-import { thresholdFor, type ThresholdName } from '../../../session/installation/thresholds';
-import type { ServerModel } from '../../model/cluster-model';
-import { isResponding } from '../../model/presence';
-import { compareSeverity } from '../finding';
-import { bad, unknown, type FindingCandidate, type FindingRule } from '../finding-rule';
-import type { RuleInput } from '../rule-input';
-import { serverSubject } from '../subjects';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { VarzReply } from '#domain/replies/servers.ts';
+import { thresholdFor, type ThresholdName } from '#domain/session/installation/thresholds.ts';
+import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isResponding } from '#domain/cluster/model/presence.ts';
+import { compareSeverity } from '#domain/cluster/diagnosis/finding.ts';
+import { bad, unknown, type FindingCandidate, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
 
 /** What is wrong with one server. Among servers of equal severity, that with the highest `weight` is the worst. */
 export type Complaint = Omit<FindingCandidate, 'id' | 'subjects' | 'count'> & { readonly weight?: number };

@@ -1,6 +1,6 @@
-import { compareVersions, parseVersion } from '../../../base/version';
-import type { FindingRule } from '../finding-rule';
-import { clusterOf, serversRule } from './servers-rule';
+import { compareVersions, parseVersion } from '#domain/base/version.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { clusterOf, serversRule } from './servers-rule.ts';
 
 /** A server is older than others of its cluster, for longer than an upgrade takes. Patches alone are only advice. */
 export function versionsDiffer(): FindingRule {

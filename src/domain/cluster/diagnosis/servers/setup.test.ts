@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, clockSkew } from '../../../../testing/builders';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { n3Dead, reporting, three } from '../../../../testing/server-states';
-import { worker } from '../../../../testing/work-states';
-import { serverMs } from '../../../base/time';
-import { serverRules } from './rules';
+import { aCluster, at, clockSkew } from '#testing/builders.ts';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
+import { n3Dead, reporting, three } from '#testing/server-states.ts';
+import { worker } from '#testing/work-states.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { serverRules } from './rules.ts';
 
 const good = reporting();
 const common = { good, unknown: n3Dead };

@@ -1,9 +1,9 @@
-import { add, type Count } from '../../../base/count';
-import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
-import type { ClusterModel } from '../../model/cluster-model';
-import type { FindingRule } from '../finding-rule';
-import { Counters } from './counters';
-import { serversRule, type Complaint, type Judged } from './servers-rule';
+import { add, type Count } from '#domain/base/count.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { Counters } from './counters.ts';
+import { serversRule, type Complaint, type Judged } from './servers-rule.ts';
 
 export function slowConsumerRules(): readonly FindingRule[] {
   return [

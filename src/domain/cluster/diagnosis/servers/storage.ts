@@ -1,13 +1,13 @@
-import { approximate, type Limit } from '../../../base/count';
-import type { ServerName } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { JszTotals } from '../../../replies/jsz';
-import type { ClusterModel } from '../../model/cluster-model';
-import { storageForecast } from '../../trends/forecast';
-import type { StorageForecast } from '../../trends/trend';
-import type { FindingRule } from '../finding-rule';
-import { minute } from './counters';
-import { serversRule } from './servers-rule';
+import { approximate, type Limit } from '#domain/base/count.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { JszTotals } from '#domain/replies/jsz.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { storageForecast } from '#domain/cluster/trends/forecast.ts';
+import type { StorageForecast } from '#domain/cluster/trends/trend.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { minute } from './counters.ts';
+import { serversRule } from './servers-rule.ts';
 
 export function storageRules(): readonly FindingRule[] {
   return [

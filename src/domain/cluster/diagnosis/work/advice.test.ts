@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { aCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { twoStreams, work, worker, type WorkChange } from '../../../../testing/work-states';
-import type { FindingCode } from '../codes';
-import { workRules } from './rules';
+import { aCluster } from '#testing/builders.ts';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
+import { twoStreams, work, worker, type WorkChange } from '#testing/work-states.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { workRules } from './rules.ts';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const replicated = three.withStream('S', ['n1', 'n2', 'n3']);

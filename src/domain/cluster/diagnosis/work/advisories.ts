@@ -1,6 +1,6 @@
-import type { ConsumerKey } from '../../../base/ids';
-import type { ConsumerModel } from '../../model/cluster-model';
-import type { FailureAdvisory } from '../rule-input';
+import type { ConsumerKey } from '#domain/base/ids.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
 
 /** A consumer's advisories that were received at `from` or later. They reach only its own account. */
 export type AdvisoriesOf = (consumer: ConsumerModel, from: number) => readonly FailureAdvisory[];

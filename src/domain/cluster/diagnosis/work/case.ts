@@ -1,11 +1,11 @@
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { thresholdFor, type ThresholdName } from '../../../session/installation/thresholds';
-import type { Stamp } from '../../facts/stamp';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
-import type { FindingCode } from '../codes';
-import type { Finding } from '../finding';
-import type { RuleSources } from '../rule-input';
-import { hasMonitorMetadata } from './metadata';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { thresholdFor, type ThresholdName } from '#domain/session/installation/thresholds.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { hasMonitorMetadata } from './metadata.ts';
 
 export type Row = StreamModel | ConsumerModel;
 

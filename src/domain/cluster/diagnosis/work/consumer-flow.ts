@@ -1,16 +1,16 @@
-import { approximate } from '../../../base/count';
-import { serverMs, type DurationMs, type LocalMs } from '../../../base/time';
-import { toLocalTime } from '../../facts/stamp';
-import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import { isLeftOver, isLongLived, isOfCopy, isMqttSession, longestWait } from '../../model/consumer-plan';
-import { isAtMaxAckPending } from '../../model/delivery';
-import type { FindingCode } from '../codes';
-import type { FindingValue, Severity } from '../finding';
-import type { FindingRule } from '../finding-rule';
-import { advanceGrowth, type Growth } from '../growth';
-import type { Case, Verdict } from './case';
-import { advanceProgress, type Progress } from './progress';
-import { eachConsumer, groupId } from './row-rule';
+import { approximate } from '#domain/base/count.ts';
+import { serverMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { toLocalTime } from '#domain/cluster/facts/stamp.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLeftOver, isLongLived, isOfCopy, isMqttSession, longestWait } from '#domain/cluster/model/consumer-plan.ts';
+import { isAtMaxAckPending } from '#domain/cluster/model/delivery.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import type { FindingValue, Severity } from '#domain/cluster/diagnosis/finding.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { advanceGrowth, type Growth } from '#domain/cluster/diagnosis/growth.ts';
+import type { Case, Verdict } from './case.ts';
+import { advanceProgress, type Progress } from './progress.ts';
+import { eachConsumer, groupId } from './row-rule.ts';
 
 interface Flow {
   readonly progress: Progress;

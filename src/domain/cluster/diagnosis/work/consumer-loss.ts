@@ -1,20 +1,20 @@
-import { oncePer } from '../../../../lib/once-per';
-import { bucketOf } from '../../../base/bucket-names';
-import { approximate, type Count } from '../../../base/count';
-import { isSystemMade } from '../../../base/system-streams';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ConsumerLedger } from '../../balance/consumer-ledger';
-import { isRecent, type LossSpell } from '../../balance/spell';
-import type { ConsumerModel } from '../../model/cluster-model';
-import { isLeftOver, isLongLived, isMqttSession, isOfCopy, longestWait } from '../../model/consumer-plan';
-import { compareSeverity } from '../finding';
-import type { FindingRule } from '../finding-rule';
-import type { FailureAdvisory } from '../rule-input';
-import { byConsumer, isRemoval, type AdvisoriesOf } from './advisories';
-import { confirmed, type Case, type Verdict } from './case';
-import { standstillIds } from './consumer-flow';
-import { exposureOf } from './exposure';
-import { eachConsumer } from './row-rule';
+import { oncePer } from '#lib/once-per.ts';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { approximate, type Count } from '#domain/base/count.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import type { ConsumerLedger } from '#domain/cluster/balance/consumer-ledger.ts';
+import { isRecent, type LossSpell } from '#domain/cluster/balance/spell.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { isLeftOver, isLongLived, isMqttSession, isOfCopy, longestWait } from '#domain/cluster/model/consumer-plan.ts';
+import { compareSeverity } from '#domain/cluster/diagnosis/finding.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
+import { byConsumer, isRemoval, type AdvisoriesOf } from './advisories.ts';
+import { confirmed, type Case, type Verdict } from './case.ts';
+import { standstillIds } from './consumer-flow.ts';
+import { exposureOf } from './exposure.ts';
+import { eachConsumer } from './row-rule.ts';
 
 interface Watch {
   /** The consumer has had a backlog without a delivery since then. */

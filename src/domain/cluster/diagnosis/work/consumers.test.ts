@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../../testing/builders';
-import { englishTranslator } from '../../../../testing/messages';
-import { describeFinding } from '../../../../text/findings/finding-text';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
+import { at } from '#testing/builders.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
 import {
   busy,
   monitored,
@@ -12,12 +12,12 @@ import {
   work,
   worker,
   type WorkChange,
-} from '../../../../testing/work-states';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../../base/ids';
-import type { ReportedConsumer, ReportedConsumerConfig } from '../../../replies/jsz';
-import { groupByCause } from '../causes';
-import type { FailureAdvisory } from '../rule-input';
-import { workRules } from './rules';
+} from '#testing/work-states.ts';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ReportedConsumer, ReportedConsumerConfig } from '#domain/replies/jsz.ts';
+import { groupByCause } from '#domain/cluster/diagnosis/causes.ts';
+import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
+import { workRules } from './rules.ts';
 
 type Change = Partial<ReportedConsumer>;
 

@@ -1,10 +1,10 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs } from '../../../base/time';
-import { leastMessages } from '../../balance/overtaken';
-import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import { floorOf } from '../../model/consumer-floor';
-import type { Case, Verdict } from './case';
-import { fillOf, fillValues } from './fill';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { leastMessages } from '#domain/cluster/balance/overtaken.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
+import type { Case, Verdict } from './case.ts';
+import { fillOf, fillValues } from './fill.ts';
 
 /** How near a consumer's oldest unread message is to being removed. At a `share` of 1, it is. */
 interface Exposure extends Pick<Verdict, 'code' | 'values'> {

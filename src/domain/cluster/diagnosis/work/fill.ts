@@ -1,6 +1,6 @@
-import { approximate } from '../../../base/count';
-import type { StreamModel } from '../../model/cluster-model';
-import type { FindingValue } from '../finding';
+import { approximate } from '#domain/base/count.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingValue } from '#domain/cluster/diagnosis/finding.ts';
 
 /** How much of one of its size limits a stream uses. */
 export interface Fill {

@@ -1,14 +1,14 @@
-import { isSettled } from '../../model/failure-state';
-import { oncePer } from '../../../../lib/once-per';
-import { approximate } from '../../../base/count';
-import type { DurationMs } from '../../../base/time';
-import { excess } from '../../balance/bounds';
-import { toLocalTime } from '../../facts/stamp';
-import type { FindingRule } from '../finding-rule';
-import type { FailureAdvisory } from '../rule-input';
-import { byConsumer } from './advisories';
-import { standstillIds } from './consumer-flow';
-import { eachConsumer } from './row-rule';
+import { isSettled } from '#domain/cluster/model/failure-state.ts';
+import { oncePer } from '#lib/once-per.ts';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import { toLocalTime } from '#domain/cluster/facts/stamp.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
+import { byConsumer } from './advisories.ts';
+import { standstillIds } from './consumer-flow.ts';
+import { eachConsumer } from './row-rule.ts';
 
 const exhaustedIn = oncePer((all: readonly FailureAdvisory[]) =>
   byConsumer(all.filter(({ event }) => event === 'maxDeliveries')),

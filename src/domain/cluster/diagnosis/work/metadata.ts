@@ -1,6 +1,6 @@
-import { isRecord } from '../../../../lib/is-record';
-import type { ReportedStreamConfig } from '../../../replies/jsz';
-import { replacedBy } from '../../model/previous-copy';
+import { isRecord } from '#lib/is-record.ts';
+import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { replacedBy } from '#domain/cluster/model/previous-copy.ts';
 
 type Config = { readonly other: Readonly<Record<string, unknown>> } | null;
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../../testing/rule-table';
-import { work } from '../../../../testing/work-states';
-import { closedSubject } from '../../../base/closed-subject';
-import { replacedByKey } from '../../model/previous-copy';
+import { Watch } from '#testing/rule-table.ts';
+import { work } from '#testing/work-states.ts';
+import { closedSubject } from '#domain/base/closed-subject.ts';
+import { replacedByKey } from '#domain/cluster/model/previous-copy.ts';
 
 /** A full work queue that nobody consumes, which raises several findings. */
 function findingsAbout(subject: string) {

@@ -1,9 +1,9 @@
-import type { Count } from '../../../base/count';
-import type { LocalMs } from '../../../base/time';
-import type { ConsumerPosition } from '../../../replies/jsz';
-import { excess } from '../../balance/bounds';
-import type { ConsumerModel } from '../../model/cluster-model';
-import { hasClient } from '../../model/consumer-plan';
+import type { Count } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import type { ConsumerPosition } from '#domain/replies/jsz.ts';
+import { excess } from '#domain/cluster/balance/bounds.ts';
+import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { hasClient } from '#domain/cluster/model/consumer-plan.ts';
 
 /**
  * When a consumer with work to do last moved. The server's own times cannot tell: they are old after a quiet spell,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../../testing/rule-table';
-import { link, position, serverTime, twoStreams, work, worker, type WorkChange } from '../../../../testing/work-states';
+import { Watch } from '#testing/rule-table.ts';
+import { link, position, serverTime, twoStreams, work, worker, type WorkChange } from '#testing/work-states.ts';
 
 const holding = (firstSeq: number, lastSeq: number) => ({
   firstSeq,

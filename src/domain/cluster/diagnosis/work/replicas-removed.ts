@@ -1,8 +1,8 @@
-import type { StreamKey } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
-import type { FindingRule } from '../finding-rule';
-import type { ReplicaRemoval } from '../rule-input';
-import { eachStream } from './row-rule';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import type { ReplicaRemoval } from '#domain/cluster/diagnosis/rule-input.ts';
+import { eachStream } from './row-rule.ts';
 
 /** After this time, the advice about single replicas remains. */
 const reportedFor: DurationMs = 86_400_000;

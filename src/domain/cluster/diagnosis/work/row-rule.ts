@@ -1,20 +1,20 @@
-import { groupedOnce } from '../../../../lib/grouped-once';
-import { sameItems } from '../../../base/equality';
-import { consumerPlace, type StreamKey } from '../../../base/ids';
-import type { DurationMs, LocalMs } from '../../../base/time';
-import { reportedStreams } from '../../assembly/reports';
-import type { Stamp } from '../../facts/stamp';
-import type { ClusterModel, ConsumerModel, ConsumerSet, StreamModel } from '../../model/cluster-model';
-import { maxAgeOf } from '../../model/poll-age';
-import { fewConsumers } from '../../model/stream-consumers';
-import type { FindingCode } from '../codes';
-import { compareSeverity, type FindingSubject } from '../finding';
-import type { FindingCandidate, FindingRule, RuleResult } from '../finding-rule';
-import { latecomersFirst } from '../latecomers';
-import type { FailureAdvisory, RuleInput } from '../rule-input';
-import { consumerSubject, streamSubject } from '../subjects';
-import { Case, type Judge, type Row, type Verdict } from './case';
-import { isMonitored } from './metadata';
+import { groupedOnce } from '#lib/grouped-once.ts';
+import { sameItems } from '#domain/base/equality.ts';
+import { consumerPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { reportedStreams } from '#domain/cluster/assembly/reports.ts';
+import type { Stamp } from '#domain/cluster/facts/stamp.ts';
+import type { ClusterModel, ConsumerModel, ConsumerSet, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
+import { fewConsumers } from '#domain/cluster/model/stream-consumers.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { compareSeverity, type FindingSubject } from '#domain/cluster/diagnosis/finding.ts';
+import type { FindingCandidate, FindingRule, RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { latecomersFirst } from '#domain/cluster/diagnosis/latecomers.ts';
+import type { FailureAdvisory, RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
+import { consumerSubject, streamSubject } from '#domain/cluster/diagnosis/subjects.ts';
+import { Case, type Judge, type Row, type Verdict } from './case.ts';
+import { isMonitored } from './metadata.ts';
 
 /** An older report is no evidence. A hidden page, for example, does not poll streams. */
 const staleAfter: DurationMs = 300_000;

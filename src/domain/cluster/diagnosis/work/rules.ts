@@ -1,19 +1,19 @@
-import { everyPoll, slowly, type ScheduledRule } from '../finding-rule';
-import { configurationAdvice } from './advice';
-import { consumerFlow } from './consumer-flow';
-import { consumerLoss } from './consumer-loss';
-import { maxDeliver } from './max-deliver';
-import { replicasRemoved } from './replicas-removed';
-import { runStopped } from './run-stopped';
-import { consumerThresholds, streamThresholds } from './set-thresholds';
-import { streamLimits } from './stream-limits';
-import { outOfReach } from './stream-reach';
-import { consumerCount, streamWithoutConsumer } from './stream-readers';
-import { twoOrigins } from './two-origins';
-import { upstreamLag } from './upstream-lag';
-import { upstreamDoubled, upstreamDropsSoon, upstreamRepeated, upstreamSkipped } from './upstream-loss';
-import { upstreamRecreated } from './upstream-recreated';
-import { upstreamStalled } from './upstreams';
+import { everyPoll, slowly, type ScheduledRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { configurationAdvice } from './advice.ts';
+import { consumerFlow } from './consumer-flow.ts';
+import { consumerLoss } from './consumer-loss.ts';
+import { maxDeliver } from './max-deliver.ts';
+import { replicasRemoved } from './replicas-removed.ts';
+import { runStopped } from './run-stopped.ts';
+import { consumerThresholds, streamThresholds } from './set-thresholds.ts';
+import { streamLimits } from './stream-limits.ts';
+import { outOfReach } from './stream-reach.ts';
+import { consumerCount, streamWithoutConsumer } from './stream-readers.ts';
+import { twoOrigins } from './two-origins.ts';
+import { upstreamLag } from './upstream-lag.ts';
+import { upstreamDoubled, upstreamDropsSoon, upstreamRepeated, upstreamSkipped } from './upstream-loss.ts';
+import { upstreamRecreated } from './upstream-recreated.ts';
+import { upstreamStalled } from './upstreams.ts';
 
 export function workRules(): readonly ScheduledRule[] {
   const slow = [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../../testing/rule-table';
-import { work } from '../../../../testing/work-states';
+import { Watch } from '#testing/rule-table.ts';
+import { work } from '#testing/work-states.ts';
 
 it('is raised within seconds while a stopped run holds a stream, and ends when it no longer does', () => {
   const watch = new Watch().keep(work({}), 2000);

@@ -1,5 +1,5 @@
-import { bad, type FindingRule } from '../finding-rule';
-import { streamSubject } from '../subjects';
+import { bad, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { streamSubject } from '#domain/cluster/diagnosis/subjects.ts';
 
 /** A conversion or a failover has stopped with publishers refused or consumers paused. */
 export const runStopped: FindingRule = ({ model, heldStreams = [] }) =>

@@ -1,12 +1,12 @@
-import { approximate } from '../../../base/count';
-import type { ServerMs } from '../../../base/time';
-import type { ThresholdName } from '../../../session/installation/thresholds';
-import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import type { FindingRule } from '../finding-rule';
-import { confirmed, type Case, type Verdict } from './case';
-import { standstillIds } from './consumer-flow';
-import { monitorSwitch } from './metadata';
-import { eachConsumer, eachStream } from './row-rule';
+import { approximate } from '#domain/base/count.ts';
+import type { ServerMs } from '#domain/base/time.ts';
+import type { ThresholdName } from '#domain/session/installation/thresholds.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { confirmed, type Case, type Verdict } from './case.ts';
+import { standstillIds } from './consumer-flow.ts';
+import { monitorSwitch } from './metadata.ts';
+import { eachConsumer, eachStream } from './row-rule.ts';
 
 /*
  * The checks of `nats server check stream` and `consumer` that apply only where their threshold is set.

@@ -1,13 +1,13 @@
-import { approximate } from '../../../base/count';
-import type { DurationMs } from '../../../base/time';
-import type { StreamModel } from '../../model/cluster-model';
-import { consumersOf } from '../../model/stream-consumers';
-import type { FindingRule } from '../finding-rule';
-import { advanceGrowth, type Growth } from '../growth';
-import { clearsAt, confirmed, type Case, type Verdict } from './case';
-import { standstillIds } from './consumer-flow';
-import { fillOf, fillValues, type Fill } from './fill';
-import { eachStream } from './row-rule';
+import { approximate } from '#domain/base/count.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { advanceGrowth, type Growth } from '#domain/cluster/diagnosis/growth.ts';
+import { clearsAt, confirmed, type Case, type Verdict } from './case.ts';
+import { standstillIds } from './consumer-flow.ts';
+import { fillOf, fillValues, type Fill } from './fill.ts';
+import { eachStream } from './row-rule.ts';
 
 /** A forecast reaches at most this many times as far ahead as the growth has lasted. */
 const maxExtrapolation = 12;

@@ -1,8 +1,8 @@
-import { isSystemMade } from '../../../base/system-streams';
-import { isUpstream } from '../../balance/hidden-readers';
-import { isRecent } from '../../balance/spell';
-import type { FindingRule } from '../finding-rule';
-import { eachStream } from './row-rule';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import { isUpstream } from '#domain/cluster/balance/hidden-readers.ts';
+import { isRecent } from '#domain/cluster/balance/spell.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { eachStream } from './row-rule.ts';
 
 /** A work queue or interest stream has consumers, but keeps or removes messages that none of them gets. */
 export function outOfReach(): FindingRule {

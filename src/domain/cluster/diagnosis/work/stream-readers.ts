@@ -1,15 +1,15 @@
-import { oncePer } from '../../../../lib/once-per';
-import { approximate, subtract, type Count } from '../../../base/count';
-import { isSystemMade } from '../../../base/system-streams';
-import type { LocalMs } from '../../../base/time';
-import { isUpstream } from '../../balance/hidden-readers';
-import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import { hasClient } from '../../model/consumer-plan';
-import { consumersOf } from '../../model/stream-consumers';
-import type { FindingRule } from '../finding-rule';
-import { advanceGrowth, type Growth } from '../growth';
-import { confirmed, type Case } from './case';
-import { eachStream } from './row-rule';
+import { oncePer } from '#lib/once-per.ts';
+import { approximate, subtract, type Count } from '#domain/base/count.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { isUpstream } from '#domain/cluster/balance/hidden-readers.ts';
+import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { hasClient } from '#domain/cluster/model/consumer-plan.ts';
+import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { advanceGrowth, type Growth } from '#domain/cluster/diagnosis/growth.ts';
+import { confirmed, type Case } from './case.ts';
+import { eachStream } from './row-rule.ts';
 
 /** Without a consumer, a work queue only fills up, and an interest stream discards what it accepts. */
 export function streamWithoutConsumer(): FindingRule {

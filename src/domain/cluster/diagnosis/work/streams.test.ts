@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../../testing/builders';
-import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
+import { at } from '#testing/builders.ts';
+import { ruleTable, Watch, type RuleCase } from '#testing/rule-table.ts';
 import {
   link,
   monitored,
@@ -10,11 +10,11 @@ import {
   work,
   worker,
   type WorkChange,
-} from '../../../../testing/work-states';
-import { accountId, domainName, streamKey, streamName } from '../../../base/ids';
-import type { ReportedStreamConfig, SourceFacts } from '../../../replies/jsz';
-import type { Observation } from '../../../replies/observation';
-import { workRules } from './rules';
+} from '#testing/work-states.ts';
+import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ReportedStreamConfig, SourceFacts } from '#domain/replies/jsz.ts';
+import type { Observation } from '#domain/replies/observation.ts';
+import { workRules } from './rules.ts';
 
 const good = work({});
 const stream = (S: WorkChange) => work({ S });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../../testing/rule-table';
-import { serverTime, twoStreams, work } from '../../../../testing/work-states';
-import { metadataOfMark } from '../../model/failover-mark';
+import { Watch } from '#testing/rule-table.ts';
+import { serverTime, twoStreams, work } from '#testing/work-states.ts';
+import { metadataOfMark } from '#domain/cluster/model/failover-mark.ts';
 
 const origin = [...new Watch().keep(work({}), 2000).replay.model.streams.values()].find(({ name }) => name === 'UP')!;
 const metadata = metadataOfMark({ origin: origin.key, sequence: 10, time: serverTime(0) });

@@ -1,7 +1,7 @@
-import { subjectsOverlap } from '../../../base/subjects';
-import { failoverMarkIn } from '../../model/failover-mark';
-import type { FindingRule } from '../finding-rule';
-import { eachStream } from './row-rule';
+import { subjectsOverlap } from '#domain/base/subjects.ts';
+import { failoverMarkIn } from '#domain/cluster/model/failover-mark.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { eachStream } from './row-rule.ts';
 
 /** A mirror was promoted by a failover, and its old origin is back and listens on the same subjects. */
 export function twoOrigins(): FindingRule {

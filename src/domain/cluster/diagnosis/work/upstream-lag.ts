@@ -1,8 +1,8 @@
-import { approximate } from '../../../base/count';
-import type { LocalMs } from '../../../base/time';
-import { labelOfCopy, type CopyBalance } from '../../balance/copies/copy-balance';
-import type { FindingRule } from '../finding-rule';
-import { eachStream } from './row-rule';
+import { approximate } from '#domain/base/count.ts';
+import type { LocalMs } from '#domain/base/time.ts';
+import { labelOfCopy, type CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { eachStream } from './row-rule.ts';
 
 /** A mirror or source is far behind and not catching up. */
 export function upstreamLag(): FindingRule {

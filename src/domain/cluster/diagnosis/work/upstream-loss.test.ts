@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { CopyLab } from '../../../../testing/copy-lab';
-import { exactly, none } from '../../balance/bounds';
-import { uncounted } from '../../balance/copies/copy-balance';
+import { CopyLab } from '#testing/copy-lab.ts';
+import { exactly, none } from '#domain/cluster/balance/bounds.ts';
+import { uncounted } from '#domain/cluster/balance/copies/copy-balance.ts';
 
 const small = { maxMessages: 100 };
 const outage = (lab: CopyLab) =>

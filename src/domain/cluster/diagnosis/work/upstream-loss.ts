@@ -1,15 +1,15 @@
-import { bucketOf } from '../../../base/bucket-names';
-import { labelOfCopy } from '../../balance/copies/copy-balance';
-import type { SkipSpell } from '../../balance/copies/copy-ledger';
-import { storedTwiceBy } from '../../balance/copies/statement';
-import { isRecent } from '../../balance/spell';
-import type { StreamModel } from '../../model/cluster-model';
-import { isOutOfService } from '../../model/presence';
-import { labelOf } from '../../model/upstreams';
-import type { FindingRule } from '../finding-rule';
-import { serverDownId } from '../subjects';
-import type { Case, Verdict } from './case';
-import { eachStream } from './row-rule';
+import { bucketOf } from '#domain/base/bucket-names.ts';
+import { labelOfCopy } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { SkipSpell } from '#domain/cluster/balance/copies/copy-ledger.ts';
+import { storedTwiceBy } from '#domain/cluster/balance/copies/statement.ts';
+import { isRecent } from '#domain/cluster/balance/spell.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isOutOfService } from '#domain/cluster/model/presence.ts';
+import { labelOf } from '#domain/cluster/model/upstreams.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import type { Case, Verdict } from './case.ts';
+import { eachStream } from './row-rule.ts';
 
 type CopyCase = Case<StreamModel>;
 

@@ -1,15 +1,15 @@
-import { approximate, subtract, type Count } from '../../../base/count';
-import type { LocalMs, ServerMs } from '../../../base/time';
-import { isAtLeast } from '../../../base/version';
-import type { SourceFacts } from '../../../replies/jsz';
-import { idOf } from '../../balance/copies/copy-ledger';
-import { clearlyLater } from '../../facts/stamp';
-import type { StreamModel } from '../../model/cluster-model';
-import { labelOf, linksOf, type UpstreamLink } from '../../model/upstreams';
-import type { FindingRule } from '../finding-rule';
-import { confirmed, type Case, type Verdict } from './case';
-import { eachStream } from './row-rule';
-import { isDown, upstreamIn } from './upstreams';
+import { approximate, subtract, type Count } from '#domain/base/count.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import { isAtLeast } from '#domain/base/version.ts';
+import type { SourceFacts } from '#domain/replies/jsz.ts';
+import { idOf } from '#domain/cluster/balance/copies/copy-ledger.ts';
+import { clearlyLater } from '#domain/cluster/facts/stamp.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { labelOf, linksOf, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { confirmed, type Case, type Verdict } from './case.ts';
+import { eachStream } from './row-rule.ts';
+import { isDown, upstreamIn } from './upstreams.ts';
 
 /** How far a stream had read one upstream at an earlier poll, so that the order of replies does not matter. */
 interface Position {

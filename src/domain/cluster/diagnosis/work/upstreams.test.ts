@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../../testing/rule-table';
-import { link, work, worker } from '../../../../testing/work-states';
+import { Watch } from '#testing/rule-table.ts';
+import { link, work, worker } from '#testing/work-states.ts';
 
 /** `heartbeat`: of the durable consumer in seconds, if it can be seen. */
 function watch(heartbeat: number | null, active: (elapsed: number) => number) {

@@ -1,10 +1,10 @@
-import { consumerKey, consumerName, streamKey, streamName } from '../../../base/ids';
-import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
-import type { SourceFacts } from '../../../replies/jsz';
-import { labelOfCopy } from '../../balance/copies/copy-balance';
-import type { StreamModel } from '../../model/cluster-model';
-import { isOutOfService } from '../../model/presence';
-import { durablesOf, missedHeartbeats, upstreamHeartbeat } from '../../model/upstream-silence';
+import { consumerKey, consumerName, streamKey, streamName } from '#domain/base/ids.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import type { SourceFacts } from '#domain/replies/jsz.ts';
+import { labelOfCopy } from '#domain/cluster/balance/copies/copy-balance.ts';
+import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { isOutOfService } from '#domain/cluster/model/presence.ts';
+import { durablesOf, missedHeartbeats, upstreamHeartbeat } from '#domain/cluster/model/upstream-silence.ts';
 import {
   intendedDomain,
   labelOf,
@@ -12,11 +12,11 @@ import {
   linksOf,
   upstreamOf,
   type UpstreamLink,
-} from '../../model/upstreams';
-import type { FindingRule } from '../finding-rule';
-import { routeBrokenId, serverDownId } from '../subjects';
-import type { Case, Verdict } from './case';
-import { eachStream } from './row-rule';
+} from '#domain/cluster/model/upstreams.ts';
+import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { routeBrokenId, serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
+import type { Case, Verdict } from './case.ts';
+import { eachStream } from './row-rule.ts';
 
 export function isInContact({ error, active }: SourceFacts, within: DurationMs): boolean {
   return error === null && active !== null && active < within;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Watch } from '../../../../testing/rule-table';
-import { position, work, worker } from '../../../../testing/work-states';
-import { workRules } from './rules';
-import { readerPrefix } from '../../verification/readers';
+import { Watch } from '#testing/rule-table.ts';
+import { position, work, worker } from '#testing/work-states.ts';
+import { workRules } from './rules.ts';
+import { readerPrefix } from '#domain/cluster/verification/readers.ts';
 
 /** The findings about a full stream whose consumers have a backlog and no client. */
 function findingsWith(...names: string[]) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { describeFinding } from '../../../../text/findings/finding-text';
-import { englishTranslator } from '../../../../testing/messages';
-import { Watch, type ClusterState } from '../../../../testing/rule-table';
-import { SimulatedStream } from '../../../../testing/simulated-stream';
-import { position, serverTime, work, worker } from '../../../../testing/work-states';
-import type { FindingCode } from '../codes';
-import { workRules } from './rules';
+import { describeFinding } from '#text/findings/finding-text.ts';
+import { englishTranslator } from '#testing/messages.ts';
+import { Watch, type ClusterState } from '#testing/rule-table.ts';
+import { SimulatedStream } from '#testing/simulated-stream.ts';
+import { position, serverTime, work, worker } from '#testing/work-states.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
+import { workRules } from './rules.ts';
 
 const minute = 60_000;
 const queue = { retention: 'workqueue' } as const;
