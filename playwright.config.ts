@@ -1,40 +1,26 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { size } from './scripts/test/sizes.ts';
+import { isVerify } from './scripts/test/suite.ts';
 
 const executablePath = process.env['CHROMIUM_PATH'];
-
-/** With `CONCLAVE_MODE=service`, pages reach their cluster through the service instead of by themselves. */
-const isService = process.env['CONCLAVE_MODE'] === 'service';
-const throughService = {
-  metadata: { mode: 'service' },
-  // These start a service themselves, in either mode.
-  testIgnore: '**/e2e/service-*.e2e.ts',
-};
-const mode = isService ? throughService : {};
 
 /** A test's page lives for seconds, too briefly for optimised code to pay. What measures time does not use this. */
 const forShortLives = '--js-flags=--no-maglev --no-turbofan --single-threaded-gc --min-semi-space-size=16';
 
+/** What `npm test` (`@quick`) and CI run. The projects of `npm run verify` are in `e2e/checks/playwright.config.ts`. */
 export default defineConfig({
   testDir: 'e2e',
-  ...(size === 'quick' && { grep: /@quick/ }),
-  grepInvert: [
-    /@check/,
-    ...(size === 'verify' ? [] : [/@screens|@verify|@matrix/]),
-    ...(isService ? [/@page-only/] : []),
-  ],
+  grepInvert: /@verify|@screens|@matrix|@check/,
+  globalSetup: ['newest-server', 'browser'].map((name) => `${import.meta.dirname}/scripts/test/${name}.ts`),
   // A browser with its servers keeps most of a core busy.
   workers: availableParallelism(),
   projects: [
     // Real servers, which the tests of a file share or start one after the other.
-    { name: 'clusters', testMatch: '**/e2e/*.e2e.ts', ...mode },
+    { name: 'clusters', testMatch: '**/e2e/*.e2e.ts' },
     // One test of each kind runs a second time, through the service.
-    ...(size === 'full' && !isService
-      ? [{ name: 'journeys', testMatch: '**/*.e2e.ts', grep: /@journey/, ...throughService }]
-      : []),
+    { name: 'journeys', testMatch: '**/*.e2e.ts', grep: /@journey/, metadata: { mode: 'service' } },
     // The page against a simulated cluster that each test starts. Last, because these short tests fill any gap.
-    { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true, ...mode },
+    { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true },
   ],
   retries: 0,
   forbidOnly: true,
@@ -55,7 +41,7 @@ export default defineConfig({
       args: [
         ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
         '--disable-features=Translate,SpareRendererForSitePerProcess',
-        ...(size === 'verify' ? [] : [forShortLives]),
+        ...(isVerify ? [] : [forShortLives]),
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',

@@ -5,10 +5,8 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { outcomeTable, row, untestedIn, type Proof } from './actions-table/outcome-table.ts';
-import { prepareLines } from './nats-server/tested-lines.ts';
 import { ensureDependencies } from './setup/dependencies.ts';
 import { cacheDirectory, root, runPackage } from './setup/run.ts';
-import { sizeVariable } from './test/sizes.ts';
 
 /** Of vitest's JSON report. */
 export interface Test {
@@ -22,17 +20,22 @@ const reports = `${cacheDirectory}/reports`;
 const [begin, end] = ['<!-- made by npm run docs:actions -->', '<!-- end -->'];
 /** The plan generator's smallest run has every action. It needs an account's API, which 2.9 does not offer. */
 const sources = ['src/testing/plans/generated.plans.ts', 'src/commands/commands.real.test.ts'];
-const chosen = ['--project=plans-*', '--project=real', ...sources, '--testNamePattern=^plans | 2\\.9 '];
+const chosen = [
+  '--config=vitest.verify.config.ts',
+  '--project=plans/*',
+  '--project=older-servers',
+  ...sources,
+  '--testNamePattern=^plans | 2\\.9 ',
+];
 const smallestRun = { CONCLAVE_PLAN_SEED: '1', CONCLAVE_PLAN_COUNT: '1' };
 
 await ensureDependencies();
-const prepared = await prepareLines();
 mkdirSync(reports, { recursive: true });
 const report = `${reports}/actions.json`;
 const run = await runPackage(
   'vitest/vitest.mjs',
   ['run', ...chosen, '--reporter=json', `--outputFile=${report}`, '--reporter=default'],
-  { env: { ...prepared, ...smallestRun, [sizeVariable]: 'verify' } },
+  { env: smallestRun },
 );
 if (run.code === 0) write(report);
 else console.error(run.output);

@@ -16,7 +16,6 @@ import { ensureChromium } from './setup/chromium.ts';
 import { ensureDependencies } from './setup/dependencies.ts';
 import { cacheDirectory, runPackage } from './setup/run.ts';
 import { referenceSortingMs, slowness } from './test/machine-speed.ts';
-import { sizeVariable } from './test/sizes.ts';
 
 /** The suite to run. Default: all. The remaining arguments go to the test runner. */
 const [only, ...files] = process.argv.slice(2);
@@ -26,7 +25,7 @@ if (only !== undefined && only !== 'model' && only !== 'live') {
 }
 
 await ensureDependencies();
-const lines = await prepareLines([newestLine, '2.10', '2.9']);
+await prepareLines([newestLine, '2.10', '2.9']);
 const server = await ensureNatsServer({ line: newestLine });
 const chromium = await ensureChromium();
 await Promise.all([demoBuild, serviceBuild].map(ensureBuild));
@@ -34,8 +33,7 @@ await Promise.all([demoBuild, serviceBuild].map(ensureBuild));
 const startedAt = Date.now();
 const sortingMs = slowness() * referenceSortingMs;
 const env = {
-  ...lines,
-  [sizeVariable]: 'verify',
+  CONCLAVE_SUITE: 'verify',
   ...(chromium === undefined ? {} : { CHROMIUM_PATH: chromium }),
 };
 

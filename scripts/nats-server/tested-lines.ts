@@ -1,4 +1,4 @@
-import { size } from '#scripts/test/sizes.ts';
+import { isVerify } from '#scripts/test/suite.ts';
 import { ensureNatsServer } from './ensure.ts';
 import { lines, newestLine, type Line } from './lines.ts';
 
@@ -8,20 +8,17 @@ import { lines, newestLine, type Line } from './lines.ts';
  */
 export function testedLines(...older: Line[]): readonly Line[] {
   if (process.env['CONCLAVE_EVERY_LINE']) return lines.map(({ line }) => line);
-  return size === 'verify' ? [newestLine, ...older] : [newestLine];
+  return isVerify ? [newestLine, ...older] : [newestLine];
 }
 
 /**
- * Obtains a server for each release line before the tests start, and logs each one.
+ * Obtains a server for each release line before the tests start, and logs each one. Rejects if a line is unavailable.
  * @param wanted `any`: whichever server is there soonest stands in for every line
- * @returns environment variables for the tests; rejects if a line is unavailable
  */
-export async function prepareLines(
-  wanted: readonly Line[] | 'any' = lines.map(({ line }) => line),
-): Promise<{ CONCLAVE_LINES: string }> {
+export async function prepareLines(wanted: readonly Line[] | 'any' = lines.map(({ line }) => line)): Promise<void> {
   for (const options of wanted === 'any' ? [{}] : wanted.map((line) => ({ line }))) {
     const { version, origin } = await ensureNatsServer(options);
-    console.log(`        nats-server ${version} (${origin})`);
+    console.log(`nats-server ${version} (${origin})`);
   }
-  return { CONCLAVE_LINES: [wanted].flat().join(' ') };
+  process.env['CONCLAVE_LINES'] = [wanted].flat().join(' ');
 }

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import ts from 'typescript';
+import { API } from 'typescript/sync';
 import { build, type Plugin } from 'vite';
 import { root } from './run.ts';
 
@@ -22,7 +21,7 @@ export async function sdkFiles() {
   return {
     'conclave-embed.js': code,
     'conclave-embed.js.sri': `sha384-${createHash('sha384').update(code).digest('base64')}\n`,
-    'conclave-embed.d.ts': sources.map(declarations).join(''),
+    'conclave-embed.d.ts': declarations(),
   };
 }
 
@@ -43,8 +42,10 @@ async function bundle() {
   return built.output[0].code;
 }
 
-/** The declarations of one file, without its references to the others. */
-function declarations(file: string) {
-  const { outputText } = ts.transpileDeclaration(readFileSync(file, 'utf8'), { fileName: file });
-  return outputText.replaceAll(/^(import|export) [^;=(]* from '\.\/[^']+';\n/gmu, '');
+/** The declarations of all files in one, without their references to each other. */
+function declarations(): string {
+  const compiler = new API();
+  const text = sources.map((file) => compiler.transpileDeclarationFromFile(file).outputText).join('');
+  compiler.close();
+  return text.replaceAll(/^(import|export) [^;=(]* from '\.\/[^']+';\n/gmu, '');
 }

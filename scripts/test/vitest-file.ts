@@ -1,13 +1,7 @@
-/**
- * Runs before each unit test file: records the file's cost for `vitest-reporter.ts`, keeps the servers' logs of a
- * failure, and resets stubs so that nothing leaks into the next file.
- */
+/** Runs before each test file: keeps the servers' logs of a failure, and resets stubs so that nothing leaks into the next file. */
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, vi, type RunnerTask } from 'vitest';
 import { releaseLogs } from '#scripts/cluster/kept-logs.ts';
-import { cpuSeconds } from './cpu-time.ts';
-
-const before = cpuSeconds();
 
 // A runner that is interrupted leaves its workers running, and with them their servers. Vitest disables `process.exit`.
 const end = () => process.kill(process.pid, 'SIGKILL');
@@ -27,6 +21,4 @@ afterAll(async ({}, file) => {
   vi.useRealTimers();
   // React may have scheduled effects, which need the window that is removed after a process's last file.
   await setImmediate();
-  const now = cpuSeconds();
-  if (before !== undefined && now !== undefined) Object.assign(file.meta, { cpuSeconds: now - before });
 });

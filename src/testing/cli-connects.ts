@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
 import { expect } from 'vitest';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
-import { size } from '#scripts/test/sizes.ts';
+import { isVerify } from '#scripts/test/suite.ts';
 
 /** It takes Go to build, so only `npm run verify` compares with it. */
-const cli = size === 'verify' ? await ensureNatsCli() : null;
+const cli = isVerify ? await ensureNatsCli() : null;
 
 /** Expects whether the `nats` CLI can connect with the context `prod` and no other variables than these. */
 export async function expectCliConnects(variables: NodeJS.ProcessEnv, connects: boolean): Promise<void> {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { size } from '#scripts/test/sizes.ts';
+import { isVerify } from '#scripts/test/suite.ts';
 import type { Command, Outcome } from '#domain/actions/commands/command.ts';
 import type { CommandFactory } from '#engine/deps.ts';
 import type { TransportError } from '#transport/transport.ts';
@@ -58,7 +58,7 @@ export async function outcomeOf(
  */
 export function describeFaults(createCommands: CommandFactory, cases: Readonly<Record<string, FaultCase>>): void {
   describe.each(Object.entries(cases))('%s', (name, { command, prepare, apply, interfere }) => {
-    const isThorough = name === Object.keys(cases)[0] || size === 'verify';
+    const isThorough = name === Object.keys(cases)[0] || isVerify;
     const some = <T>(all: readonly T[]): readonly T[] => (isThorough ? all : all.slice(0, 1));
 
     async function prepared() {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import type { Line } from '#scripts/nats-server/lines.ts';
-import { size } from '#scripts/test/sizes.ts';
+import { isVerify } from '#scripts/test/suite.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import { EchoModule } from '#engine/modules/echo/module.ts';
 import { serveCluster } from '#testing/monitored-cluster.ts';
@@ -50,7 +50,7 @@ async function raiseLimit(one: Served) {
   const call = { signal, sent: () => undefined, page: { closed: signal, service: null } };
   await modulesOf(one).get(EchoModule).operations.raiseEchoLimit!(true, call);
 }
-const limits = size === 'verify' ? { tight: [1, 2, 10, 14], roomy: [15, 20, 26] } : { tight: [2], roomy: [15] };
+const limits = isVerify ? { tight: [1, 2, 10, 14], roomy: [15, 20, 26] } : { tight: [2], roomy: [15] };
 const soon = { timeout: 20_000 };
 
 describeLines('2.10', '2.12')('Conclave’s own footprint on %s', (line) => {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { newestLine, type Line } from '#scripts/nats-server/lines.ts';
-import { size } from '#scripts/test/sizes.ts';
+import { isVerify } from '#scripts/test/suite.ts';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '#testing/asset-config/cluster.ts';
 import { blamedConsumerFields } from '#testing/asset-config/consumer-blame.ts';
 import { brokenConsumer, consumerBreakages } from '#testing/asset-config/consumer-breakages.ts';
@@ -28,10 +28,9 @@ import type { ConsumerProblem } from './rules.ts';
 import { validateConsumer } from './validate.ts';
 import { consumerRequest, consumerSettings } from './wire.ts';
 
-const isMatrix = size === 'verify';
 /** How often each rule is violated, and how many consumers with mixed settings are tried. */
-const times = isMatrix ? 3 : 1;
-const mixed = isMatrix ? 400 : 60;
+const times = isVerify ? 3 : 1;
+const mixed = isVerify ? 400 : 60;
 
 const rules = Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[];
 const seeded = (seed: number) => new Random(seed * 7_919 + 2);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
-import { size } from '#scripts/test/sizes.ts';
+import { isVerify } from '#scripts/test/suite.ts';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '#testing/asset-config/cluster.ts';
 import { Random } from '#testing/asset-config/random.ts';
 import { anyStream, brokenStream } from '#testing/asset-config/random-stream.ts';
@@ -24,10 +24,9 @@ import type { StreamProblem } from './rules.ts';
 import { isRefused, validateStream } from './validate.ts';
 import { streamRequest } from './wire.ts';
 
-const isMatrix = size === 'verify';
 /** How often each rule is violated, and how many streams with mixed settings are tried. */
-const times = isMatrix ? 3 : 1;
-const mixed = isMatrix ? 600 : 60;
+const times = isVerify ? 3 : 1;
+const mixed = isVerify ? 600 : 60;
 
 const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
 const seeded = (seed: number) => new Random(seed * 7_919 + 1);

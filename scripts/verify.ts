@@ -1,0 +1,37 @@
+/** `npm run verify [NAME [-- OPTION…]]`: runs the slow projects of both test runners, one after the other. */
+import { ensureDependencies } from './setup/dependencies.ts';
+import { playwright, vitest } from './test/runners.ts';
+
+await ensureDependencies();
+process.env['CONCLAVE_SUITE'] = 'verify';
+
+const runners = [
+  { start: vitest, config: 'vitest.verify.config.ts', ...(await import('../vitest.verify.config.ts')) },
+  {
+    start: playwright,
+    config: 'e2e/checks/playwright.config.ts',
+    ...(await import('#e2e/checks/playwright.config.ts')),
+  },
+];
+const nameOf = (project: { name: string }) => project.name.replace(/\/.*/, '');
+const names = new Set(runners.flatMap(({ projects }) => projects.map(nameOf)));
+
+// What follows the name goes to the runner.
+const [wanted, ...options] = process.argv.slice(2);
+if (wanted !== undefined && !names.has(wanted)) {
+  console.error(`There is no project "${wanted}". The projects are: ${[...names].join(', ')}.`);
+  process.exit(2);
+}
+
+const results: Record<string, { passed: boolean; minutes: number }> = {};
+for (const name of wanted === undefined ? names : [wanted]) {
+  const startedAt = Date.now();
+  let passed = true;
+  for (const { start, config, projects } of runners) {
+    const chosen = projects.filter((project) => nameOf(project) === name).map((project) => `--project=${project.name}`);
+    if (chosen.length > 0 && !start(...options, `--config=${config}`, ...chosen)) passed = false;
+  }
+  results[name] = { passed, minutes: Math.round((Date.now() - startedAt) / 6000) / 10 };
+  if (!passed) process.exitCode = 1;
+}
+console.table(results);
