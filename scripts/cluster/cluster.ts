@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { demoAccounts, type Accounts, type LoginName } from './accounts.ts';
+import { demoAccounts, type Accounts, type LoginName, type Logins } from './accounts.ts';
 import { serverConfig, type Certificate, type ClientTls } from './config.ts';
 import { makeTemporaryFolder } from './folder.ts';
 import { endLeftOvers, startGuardian } from './guardian.ts';
@@ -71,6 +71,19 @@ const MAX_RESTARTS_AFTER_RACE = 2;
 
 /** A cluster or super-cluster running on 127.0.0.1. Created by `startCluster`. */
 export class Cluster {
+  /** Version of the servers, such as `2.15.1`. */
+  readonly version: string;
+  /** Name of the single cluster, or of the whole super-cluster. */
+  readonly clusterName: string;
+  /** Cluster names. Multiple clusters are connected by gateways. */
+  readonly clusters: string[];
+  readonly hasWebSocket: boolean;
+  readonly clientTls: ClientTls | undefined;
+  readonly dir: string;
+  /** Cuts, holds and joins a leaf node's connections to its hub. Requires `separateUplinks`. */
+  readonly uplinks: Uplinks | undefined;
+  /** The users. Passwords are regenerated on every start unless provided. */
+  readonly logins: Logins;
   #guardian: ReturnType<typeof startGuardian> | undefined;
   #servers: Server[] = [];
   /** Server name to the time of its removal, in ms of the monotonic clock. */
@@ -83,7 +96,6 @@ export class Cluster {
 
   constructor(options: ClusterOptions) {
     this.#options = options;
-    /** Version of the servers, such as `2.15.1`. */
     this.version = serverVersion(options.binary);
     const { clusterName = 'C1', names } = options;
     const topologies = {
@@ -93,9 +105,7 @@ export class Cluster {
       single: () => singleServers(names),
     };
     this.#topology = topologies[options.topology ?? 'one']();
-    /** Name of the single cluster, or of the whole super-cluster. */
     this.clusterName = this.#topology.name;
-    /** Cluster names. Multiple clusters are connected by gateways. */
     this.clusters = this.#topology.clusters;
     this.hasWebSocket = options.websocket ?? true;
     this.clientTls = options.clientTls;
@@ -104,9 +114,7 @@ export class Cluster {
     const { accounts = 'demo', passwords } = options;
     this.#accounts = accounts === 'demo' ? demoAccounts(this.version, passwords) : accounts;
     if (options.separateRoutes) this.#routes = new SeparateRoutes();
-    /** Cuts, holds and joins a leaf node's connections to its hub. Requires `separateUplinks`. */
     this.uplinks = (options.separateUplinks ?? options.topology === 'edge') ? new Uplinks() : undefined;
-    /** The users. Passwords are regenerated on every start unless provided. */
     this.logins = this.#accounts.logins;
   }
 

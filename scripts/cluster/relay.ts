@@ -5,6 +5,8 @@ import { pipeSlowly, type LineSpeed } from './slow-line.ts';
  * Forwards connections to another port on 127.0.0.1 while open. Like the servers, it does not keep this process alive.
  */
 export class Relay {
+  /** The listening port. */
+  readonly port: Promise<number>;
   /** Both ends of each connection. */
   #sockets: Set<Socket> = new Set();
   /** The direction of the data written to each. */
@@ -19,7 +21,6 @@ export class Relay {
     this.#speed = speed;
     this.#target = target;
     this.#listener = createServer({ noDelay: true }, (near) => this.#pass(near)).unref();
-    /** @type {Promise<number>} the listening port */
     this.port = new Promise((resolve, reject) => {
       this.#listener.once('error', reject).listen(0, '127.0.0.1', () => {
         const address = this.#listener.address();

@@ -20,6 +20,12 @@ export type ProcessState = 'running' | 'frozen' | 'stopped';
 
 /** The process, files and ports of a server that takes its configuration with `-c`. */
 export class ServerProcess {
+  readonly dir: string;
+  readonly name: string;
+  readonly ports: ServerPorts;
+  readonly configPath: string;
+  readonly logPath: string;
+  readonly monitorUrl: string;
   #process: ProcessIdentity | undefined;
   /** When the process was last started, in ms of the monotonic clock. */
   startedAt = 0;

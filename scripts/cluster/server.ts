@@ -22,6 +22,8 @@ export interface ServerInfo {
 
 /** One server of a cluster. */
 export class Server extends ServerProcess {
+  readonly place: Place;
+
   /** @param dir of this server, absolute */
   constructor(dir: string, name: string, place: Place, ports: ServerPorts) {
     super(dir, name, ports);

@@ -26,6 +26,7 @@ export interface StreamingServerInfo {
 
 /** One nats-streaming-server. */
 export class StreamingServer extends ServerProcess {
+  readonly role: StreamingRole;
   #embedsNats;
 
   /** @param dir of this server, absolute */

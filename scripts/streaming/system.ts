@@ -16,6 +16,10 @@ const newPassword = () => `p${randomBytes(12).toString('hex')}`;
 
 /** NATS Streaming servers on 127.0.0.1. Created by `startStreamingGroup` or `startStreamingPartitions`. */
 export class StreamingServers {
+  readonly clusterId: string;
+  readonly discoverPrefix: string;
+  readonly natsUrl: string | undefined;
+  readonly dir: string;
   #guardian: ReturnType<typeof startGuardian> | undefined;
   #servers: StreamingServer[] = [];
   #options;
