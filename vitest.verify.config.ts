@@ -46,6 +46,8 @@ export const projects = [
     name: 'workloads',
     include: ['src/**/*.workloads.ts'],
     globalSetup: everyServer,
+    // They mostly wait, so all run at once.
+    maxWorkers: 4,
     maxConcurrency: 50,
   },
 

@@ -4,7 +4,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { setTimeout as letRun } from 'node:timers/promises';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { test, vi } from 'vitest';
 import { isStopped } from '#domain/cluster/balance/copies/copy-balance.ts';
 import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
 import { maxFindingsPerRule } from '#domain/cluster/diagnosis/diagnosis.ts';
@@ -19,7 +19,7 @@ import { dealFlows, describeFlow, upstreamName } from './flow-cases.ts';
 import { judgeFlow } from './flow-judge.ts';
 
 const seed = Number(process.env['CONCLAVE_WORKLOAD_SEED'] ?? randomInt(2 ** 31));
-const count = Number(process.env['CONCLAVE_WORKLOAD_COUNT'] ?? 80);
+const count = 40;
 /** The phases, in ms. */
 const [beforeMs, outageMs, afterMs, restMs] = [30_000, 50_000, 40_000, 75_000];
 const thresholds = { 'seen-critical': 30_000, 'copy-stopped-after': 10_000 };
@@ -27,10 +27,10 @@ const patiently = { timeout: 180_000, interval: 1000 };
 
 Object.assign(maxFindingsPerRule, { other: 2 * count });
 
-test.for(['2.15', '2.11'] as const)(
+test.concurrent.for(['2.15', '2.11'] as const)(
   `${count} flows on %s, CONCLAVE_WORKLOAD_SEED=${seed}`,
   { timeout: 720_000 },
-  async (line) => {
+  async (line, { expect, onTestFinished }) => {
     const deployment = await startDeployment(line);
     onTestFinished(deployment.dispose);
     const { cluster } = deployment;

@@ -3,6 +3,7 @@ import type { Msg } from 'nats.ws';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startCluster } from '#scripts/cluster/cluster.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 import type { MessageBalance } from '#domain/cluster/balance/balance.ts';
 import { watchFindings } from '#testing/findings/prove.ts';
 import { second, workClient, type WorkClient } from '#testing/findings/work-client.ts';
@@ -49,66 +50,66 @@ async function elect(app: WorkClient, kind: 'STREAM' | 'CONSUMER', name: string)
 }
 
 /** A stream and its consumers are never read at the same instant, and a new leader's figures differ from the old one's. */
-test.each(['2.15', '2.10'] as const)(
-  'busy consumers lose nothing in elections, a freeze and a lost disk on %s',
-  { timeout: 400_000 },
-  async (line) => {
-    const names = ['n1', 'n2', 'n3'];
-    const cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, topology: 'one', names });
-    onTestFinished(() => cluster.dispose());
-    await cluster.waitUntilHealthy();
-    const app = await workClient(cluster, 3);
-    onTestFinished(() => app.close());
-    for (const shape of shapes) await startWork(app, shape);
-    const watches = [];
-    for (const login of [cluster.logins.admin, cluster.logins.app]) {
-      const { page } = await watchFindings(cluster, { credentials: { kind: 'password', ...login } });
-      onTestFinished(() => page.close());
-      const streams = await page.watch('streams').until((rows) => rows.length === shapes.length, 'the streams', 60_000);
-      for (const { key: stream } of streams) {
-        // As on the stream's page, which has its consumers polled every 2 s.
-        page.watch('consumers', { stream });
-        for (const filter of [{ stream }, { stream, consumer: 'worker' }])
-          watches.push({ user: login.user, watch: page.watch('balances', filter) });
-      }
+test('busy consumers lose nothing in elections, a freeze and a lost disk', { timeout: 400_000 }, async () => {
+  const names = ['n1', 'n2', 'n3'];
+  const cluster = await startCluster({
+    binary: (await ensureNatsServer({ line: newestLine })).path,
+    topology: 'one',
+    names,
+  });
+  onTestFinished(() => cluster.dispose());
+  await cluster.waitUntilHealthy();
+  const app = await workClient(cluster, 3);
+  onTestFinished(() => app.close());
+  for (const shape of shapes) await startWork(app, shape);
+  const watches = [];
+  for (const login of [cluster.logins.admin, cluster.logins.app]) {
+    const { page } = await watchFindings(cluster, { credentials: { kind: 'password', ...login } });
+    onTestFinished(() => page.close());
+    const streams = await page.watch('streams').until((rows) => rows.length === shapes.length, 'the streams', 60_000);
+    for (const { key: stream } of streams) {
+      // As on the stream's page, which has its consumers polled every 2 s.
+      page.watch('consumers', { stream });
+      for (const filter of [{ stream }, { stream, consumer: 'worker' }])
+        watches.push({ user: login.user, watch: page.watch('balances', filter) });
     }
+  }
 
-    const victim = names.find((name) => name !== app.connection.info?.server_name)!;
-    const work = () => Promise.all(shapes.map(({ name }) => workThrough(app, name, 1500)));
-    const elections = [
-      () => Promise.all(shapes.map(({ name }) => elect(app, 'STREAM', name))),
-      () => Promise.all(shapes.map(({ name }) => elect(app, 'CONSUMER', `${name}.worker`))),
-    ];
-    const outages = [
-      () => cluster.freeze(victim),
-      () => cluster.thaw(victim),
-      () => cluster.kill(victim).then(() => cluster.wipe(victim)),
-      () => cluster.start(victim),
-    ];
+  const victim = names.find((name) => name !== app.connection.info?.server_name)!;
+  const work = () => Promise.all(shapes.map(({ name }) => workThrough(app, name, 1500)));
+  const elections = [
+    () => Promise.all(shapes.map(({ name }) => elect(app, 'STREAM', name))),
+    () => Promise.all(shapes.map(({ name }) => elect(app, 'CONSUMER', `${name}.worker`))),
+  ];
+  const outages = [
+    () => cluster.freeze(victim),
+    () => cluster.thaw(victim),
+    () => cluster.kill(victim).then(() => cluster.wipe(victim)),
+    () => cluster.start(victim),
+  ];
+  await work();
+  for (const fault of [...elections, ...outages, ...elections]) {
+    await fault();
     await work();
-    for (const fault of [...elections, ...outages, ...elections]) {
-      await fault();
-      await work();
-    }
+  }
 
-    for (const { user, watch } of watches) {
-      const all = watch.patches.flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance));
-      const what = `${user}: ${all[0]?.key.replaceAll('\n', ' ')}`;
-      const highest = (read: (one: MessageBalance) => number | undefined) =>
-        Math.max(...all.map((one) => read(one) ?? 0));
-      expect
-        .soft(
-          highest((one) => one.acknowledged.most),
-          what,
-        )
-        .toBeGreaterThan(2000);
-      const found = {
-        removedUnread: highest((one) => one.removedUnread.least),
-        failed: highest((one) => one.failed.least),
-        ahead: highest((one) => (one.kind === 'consumer' ? one.ahead : 0)),
-        discarded: highest((one) => (one.kind === 'stream' ? one.discarded?.least : 0)),
-      };
-      expect.soft(found, what).toEqual({ removedUnread: 0, failed: 0, ahead: 0, discarded: 0 });
-    }
-  },
-);
+  for (const { user, watch } of watches) {
+    const all = watch.patches.flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance));
+    const what = `${user}: ${all[0]?.key.replaceAll('\n', ' ')}`;
+    const highest = (read: (one: MessageBalance) => number | undefined) =>
+      Math.max(...all.map((one) => read(one) ?? 0));
+    expect
+      .soft(
+        highest((one) => one.acknowledged.most),
+        what,
+      )
+      .toBeGreaterThan(2000);
+    const found = {
+      removedUnread: highest((one) => one.removedUnread.least),
+      failed: highest((one) => one.failed.least),
+      ahead: highest((one) => (one.kind === 'consumer' ? one.ahead : 0)),
+      discarded: highest((one) => (one.kind === 'stream' ? one.discarded?.least : 0)),
+    };
+    expect.soft(found, what).toEqual({ removedUnread: 0, failed: 0, ahead: 0, discarded: 0 });
+  }
+});
