@@ -1,4 +1,4 @@
 import { embedCases } from './embed/cases.ts';
 
-// `npm run verify embed` runs these with every kind of host.
-embedCases(['sandboxed']);
+// `npm run verify access` runs these with a host of the same site.
+embedCases('sandboxed');

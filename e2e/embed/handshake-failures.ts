@@ -4,7 +4,7 @@ import { demoBuild } from '#scripts/setup/build.ts';
 import type * as Sdk from '#sdk/conclave-embed.ts';
 import { embed, startHost } from '#e2e/support/host.ts';
 import { expect } from '#e2e/support/test.ts';
-import { expectProblem, problem, slow, streamLink, test, type Stage } from './rig.ts';
+import { expectProblem, problem, streamLink, test, type Stage } from './rig.ts';
 import { wireHost } from './wire-host.ts';
 
 /** The frame's own list then differs from the header, as on a web server that sends none. */
@@ -45,7 +45,7 @@ export function handshakeFailures(stage: Stage): void {
     }
   });
 
-  test('the SDK refuses an address that is not https', slow, async ({ page }) => {
+  test('the SDK refuses an address that is not https', { tag: '@verify' }, async ({ page }) => {
     const { codes } = await mount(page, { src: 'ws://127.0.0.1:1' });
     await expect.poll(codes).toEqual(['bad-src']);
     await expect(page.getByRole('alert')).toContainText('https');
@@ -62,7 +62,7 @@ export function handshakeFailures(stage: Stage): void {
   for (const isListed of [false, true])
     test(
       `a host in a frame of ${isListed ? 'a listed site works' : 'another site is refused'}`,
-      slow,
+      { tag: '@verify' },
       async ({ page }) => {
         const inner = rig.host.origin(variant);
         const outer = rig.host.origins.find((origin) => origin !== inner)!;
@@ -117,25 +117,21 @@ export function handshakeFailures(stage: Stage): void {
     [0, 'host-too-old', 'update conclave-embed.js'],
     [2, 'host-too-new', 'upgrade it'],
   ] as const)
-    test(
-      `a host of version ${String(version)} learns which side is behind`,
-      version === 0 ? {} : slow,
-      async ({ page }) => {
-        const host = await wireHost(page, stage);
-        await host.init({ version, config: 'of another shape' });
-        await expect(problem(host.frame, code)).toContainText(text);
-        expect((await host.next('error')).p).toEqual({ code, message: expect.stringContaining(text), fatal: true });
-        expect(host.all('ready')).toEqual([]);
-      },
-    );
+    test(`a host of version ${String(version)} learns which side is behind`, async ({ page }) => {
+      const host = await wireHost(page, stage);
+      await host.init({ version, config: 'of another shape' });
+      await expect(problem(host.frame, code)).toContainText(text);
+      expect((await host.next('error')).p).toEqual({ code, message: expect.stringContaining(text), fatal: true });
+      expect(host.all('ready')).toEqual([]);
+    });
 
-  test('fields and scopes of a later version are left out', slow, async ({ page }) => {
+  test('fields and scopes of a later version are left out', { tag: '@verify' }, async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init({ later: 1, config: { scopes: ['teleport', 'messages'], chrome: 'none', servers: [], later: 1 } });
     expect((await host.next('token-request')).p['scopes']).toEqual(['read', 'messages']);
   });
 
-  test('settings of the wrong type are refused', slow, async ({ page }) => {
+  test('settings of the wrong type are refused', { tag: '@verify' }, async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init({ config: { scopes: 'read' } });
     await expect(problem(host.frame, 'bad-config')).toBeVisible();
@@ -148,12 +144,12 @@ export function handshakeFailures(stage: Stage): void {
     await expect.poll(host.codes).toEqual(['sandboxed']);
   });
 
-  test('opened without a host, it says where it belongs', slow, async ({ page }) => {
+  test('opened without a host, it says where it belongs', { tag: '@verify' }, async ({ page }) => {
     await page.goto(`${rig.service.url}/embed.html?embed=1`);
     await expect(page.getByRole('alert')).toContainText('This page belongs inside another page');
   });
 
-  test('a server that config.json does not list gets no token', slow, async ({ page }) => {
+  test('a server that config.json does not list gets no token', { tag: '@verify' }, async ({ page }) => {
     const pages = await servePages({ root: demoBuild.directory, wsOrigins: [] });
     try {
       const [listed, other] = rig.world.cluster.servers.map(({ wsUrl }) => wsUrl);
@@ -166,7 +162,7 @@ export function handshakeFailures(stage: Stage): void {
     }
   });
 
-  test('a reloaded frame has a new nonce, and its old port is dead', slow, async ({ page }) => {
+  test('a reloaded frame has a new nonce, and its old port is dead', { tag: '@verify' }, async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init();
     await host.next('token-request');
@@ -182,7 +178,7 @@ export function handshakeFailures(stage: Stage): void {
     await expect(streamLink(host.frame)).toBeVisible();
   });
 
-  test('the SDK takes a reloaded frame back to its route', slow, async ({ page }) => {
+  test('the SDK takes a reloaded frame back to its route', { tag: '@verify' }, async ({ page }) => {
     const { frame, route, requests } = await open(page);
     await streamLink(frame).click();
     await expect.poll(route).toBe('/streams/ORDERS/NEW');

@@ -1,6 +1,6 @@
 import type { ConclaveConsoleElement, ConfirmRequest } from '#sdk/conclave-embed.ts';
 import { expect } from '#e2e/support/test.ts';
-import { addStream, prepareDeletion, slow, streamLink, test, type Stage } from './rig.ts';
+import { addStream, prepareDeletion, streamLink, test, type Stage } from './rig.ts';
 import { wireHost } from './wire-host.ts';
 
 export function happyPaths(stage: Stage): void {
@@ -92,7 +92,7 @@ export function happyPaths(stage: Stage): void {
     await expect.poll(() => embedded.navigated.at(-1)?.title).toBe('NEW · 流');
   });
 
-  test('with autoHeight the frame grows and shrinks with its content', slow, async ({ page }) => {
+  test('with autoHeight the frame grows and shrinks with its content', { tag: '@verify' }, async ({ page }) => {
     const embedded = await open(page, { autoHeight: true, route: '/streams/ORDERS/NEW' });
     const height = () => page.locator('iframe').evaluate((frame) => frame.clientHeight);
     const overflow = () => embedded.frame.locator('body').evaluate((body) => body.scrollHeight - innerHeight);
@@ -102,7 +102,7 @@ export function happyPaths(stage: Stage): void {
     await expect.poll(height).toBeLessThan(600);
   });
 
-  test('a frame that the host hides tells its engine', slow, async ({ page }) => {
+  test('a frame that the host hides tells its engine', { tag: '@verify' }, async ({ page }) => {
     let told = 0;
     page.on('websocket', (socket) =>
       socket.on('framesent', ({ payload }) => (told += Number(payload.includes('visible')))),
@@ -136,7 +136,7 @@ export function happyPaths(stage: Stage): void {
   });
 
   test('the host confirms an action, and gets its audit copies', async ({ page }) => {
-    const name = `DOOMED_${variant}`;
+    const name = 'DOOMED';
     await addStream(rig.world, 'orders', name);
     const questions: ConfirmRequest[] = [];
     const { frame, audits } = await open(page, {
@@ -179,8 +179,8 @@ export function happyPaths(stage: Stage): void {
         return seen;
       });
       await expect.poll(() => Date.now() > (expiries[1] ?? Infinity), { timeout: 45_000 }).toBe(true);
-      await addStream(rig.world, 'orders', `LATER_${variant}`);
-      await expect(streamLink(frame, `LATER_${variant}`)).toBeVisible();
+      await addStream(rig.world, 'orders', 'LATER');
+      await expect(streamLink(frame, 'LATER')).toBeVisible();
       expect(await breaks.jsonValue()).toEqual([]);
       expect(requests.slice(0, 3).map(({ reason }) => reason)).toEqual(['start', 'expiring', 'expiring']);
       expect(new Set(statuses.slice(1).map(({ state }) => state))).toEqual(new Set(['live']));
@@ -188,7 +188,7 @@ export function happyPaths(stage: Stage): void {
     },
   );
 
-  test('revoke signs out until the host reloads the frame', slow, async ({ page }) => {
+  test('revoke signs out until the host reloads the frame', { tag: '@verify' }, async ({ page }) => {
     const embedded = await open(page);
     await embedded.call('revoke');
     await expect.poll(embedded.state).toBe('auth');
@@ -232,7 +232,7 @@ export function happyPaths(stage: Stage): void {
     },
   );
 
-  test('two frames on one page are two tenants', slow, async ({ page }) => {
+  test('two frames on one page are two tenants', { tag: '@verify' }, async ({ page }) => {
     const orders = await open(page, { height: 400 });
     const app = await open(page, { height: 400, getToken: () => issue({ name: 'bob', account: 'APP' }) });
     await expect(streamLink(orders.frame)).toBeVisible();

@@ -5,7 +5,7 @@ import { startFrameService } from '#e2e/support/frame-tokens.ts';
 import { writeNextBuild } from '#e2e/support/next-build.ts';
 import { afterServices } from '#e2e/support/service.ts';
 import { expect } from '#e2e/support/test.ts';
-import { expectProblem, problem, slow, streamLink, test, type Stage } from './rig.ts';
+import { expectProblem, problem, streamLink, test, type Stage } from './rig.ts';
 
 export function pageFailures(stage: Stage): void {
   const { rig, issue, open } = stage;
@@ -61,7 +61,7 @@ export function pageFailures(stage: Stage): void {
     expect([embedded.errors[0]?.fatal, failures]).toEqual([false, []]);
   });
 
-  test('a draft is in no storage, and the next person does not see it', slow, async ({ page }) => {
+  test('a draft is in no storage, and the next person does not see it', { tag: '@verify' }, async ({ page }) => {
     const options = { scopes: ['read', 'stream-create'], route: '/create/stream' } as const;
     const first = await open(page, options);
     await first.frame.getByLabel('Name', { exact: true }).fill('TAKEOVER');
@@ -74,13 +74,13 @@ export function pageFailures(stage: Stage): void {
     expect(stored).not.toContain('TAKEOVER');
   });
 
-  test('a screen that says why has no accessibility violation', slow, async ({ page }) => {
+  test('a screen that says why has no accessibility violation', { tag: '@verify' }, async ({ page }) => {
     await page.goto(`${rig.service.url}/embed.html?embed=1`);
     await expect(page.getByRole('alert')).toBeVisible();
     await expectClean(page);
   });
 
-  test('after an upgrade the frame reloads, with its route and its drafts', slow, async ({ page }) => {
+  test('after an upgrade the frame reloads, with its route and its drafts', { tag: '@verify' }, async ({ page }) => {
     const options = rig.world.serviceOptions('admin');
     const service = await startFrameService(options, rig.host.origins);
     const embedded = await open(page, {

@@ -11,9 +11,6 @@ import { startWorld, type World } from '#e2e/support/world.ts';
 /** All tests of a file share one service, which is stopped after the last. */
 export const test = base.extend({ services: ({}, use) => use(undefined) });
 
-/** Only for `npm run verify embed`: `npm test` has room for one test of each kind. */
-export const slow = { tag: '@check' };
-
 /** Three servers, with the stream NEW in the account ORDERS and SECRET in APP; a service for them; and a host. */
 export interface Rig {
   readonly world: World;
@@ -33,7 +30,7 @@ export interface Stage {
   readonly open: (page: Page, options?: Partial<EmbedOptions>) => Promise<Embedded>;
 }
 
-export function useRig(): (variant: HostVariant) => Stage {
+export function useStage(variant: HostVariant): Stage {
   const rig = {} as Rig;
   test.beforeAll(async () => {
     const [world, host] = await Promise.all([startWorld({ names: ['n1', 'n2', 'n3'], fill: false }), startHost()]);
@@ -45,18 +42,15 @@ export function useRig(): (variant: HostVariant) => Stage {
     await stopServices();
     await Promise.all([rig.host.close(), rig.world.dispose()]);
   });
-  return (variant) => {
-    const issue: Stage['issue'] = (wanted) =>
-      rig.service.issue({ account: 'ORDERS', role: 'administrator', ...wanted });
-    const mount: Stage['mount'] = (page, options) =>
-      embed(page, rig.host, { variant, src: rig.service.url, route: '/streams', getToken: () => issue(), ...options });
-    const open: Stage['open'] = async (page, options) => {
-      const embedded = await mount(page, options);
-      await expect.poll(embedded.state).toBe('live');
-      return embedded;
-    };
-    return { variant, rig, issue, mount, open };
+  const issue: Stage['issue'] = (wanted) => rig.service.issue({ account: 'ORDERS', role: 'administrator', ...wanted });
+  const mount: Stage['mount'] = (page, options) =>
+    embed(page, rig.host, { variant, src: rig.service.url, route: '/streams', getToken: () => issue(), ...options });
+  const open: Stage['open'] = async (page, options) => {
+    const embedded = await mount(page, options);
+    await expect.poll(embedded.state).toBe('live');
+    return embedded;
   };
+  return { variant, rig, issue, mount, open };
 }
 
 export async function addStream({ cluster }: World, user: 'orders' | 'app', name: string): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Token } from '#sdk/protocol.ts';
 import { expect } from '#e2e/support/test.ts';
-import { expectProblem, prepareDeletion, problem, slow, streamLink, test, type Stage } from './rig.ts';
+import { expectProblem, prepareDeletion, problem, streamLink, test, type Stage } from './rig.ts';
 import { wireHost } from './wire-host.ts';
 
 const never = () => new Promise<never>(() => undefined);
@@ -14,7 +14,7 @@ function deferred<Value>() {
 export function tokenFailures(stage: Stage): void {
   const { rig, issue, mount, open } = stage;
 
-  test('a token that expires without a successor takes the data with it', slow, async ({ page }) => {
+  test('a token that expires without a successor takes the data with it', { tag: '@verify' }, async ({ page }) => {
     const [short, next] = [deferred<Token>(), deferred<Token>()];
     // The first token only claims to be short, so that a slow start cannot outlast it.
     const first = { ...(await issue()), expiresAt: Date.now() + 5000 };
@@ -29,7 +29,7 @@ export function tokenFailures(stage: Stage): void {
     await expect(streamLink(embedded.frame)).toBeVisible();
   });
 
-  test('a token that has already expired is named so', slow, async ({ page }) => {
+  test('a token that has already expired is named so', { tag: '@verify' }, async ({ page }) => {
     const token = await issue({ expiresIn: 1 });
     await expect.poll(Date.now).toBeGreaterThan(token.expiresAt);
     await expectProblem(await mount(page, { getToken: () => token }), 'token-expired', 'has expired');
@@ -51,14 +51,14 @@ export function tokenFailures(stage: Stage): void {
     ['token-refused', { value: 'made-up' }, 'not accepted'],
     ['token-wrong-kind', { kind: 'nats-jwt' }, 'needs a token issued by its service'],
   ] as const)
-    test(`${code} has its own message, which does not quote the token`, slow, async ({ page }) => {
+    test(`${code} has its own message, which does not quote the token`, { tag: '@verify' }, async ({ page }) => {
       const token = { ...(await issue()), ...change };
       const embedded = await mount(page, { getToken: () => token });
       await expectProblem(embedded, code, text);
       expect(JSON.stringify(embedded.errors)).not.toContain(token.value);
     });
 
-  test('a renewal for another tenant is refused, and the first one stays', slow, async ({ page }) => {
+  test('a renewal for another tenant is refused, and the first one stays', { tag: '@verify' }, async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init();
     await host.send('token', await issue());
@@ -69,12 +69,16 @@ export function tokenFailures(stage: Stage): void {
   });
 
   for (const minutes of [-5, 5])
-    test(`a browser whose clock is off by ${String(minutes)} minutes renews in time`, slow, async ({ page }) => {
-      await page.clock.setSystemTime(Date.now() + minutes * 60_000);
-      const { requests, errors } = await open(page, { getToken: () => issue({ expiresIn: 10 }) });
-      await expect.poll(() => requests.slice(1, 3).map(({ reason }) => reason)).toEqual(['expiring', 'expiring']);
-      expect(errors).toEqual([]);
-    });
+    test(
+      `a browser whose clock is off by ${String(minutes)} minutes renews in time`,
+      { tag: '@verify' },
+      async ({ page }) => {
+        await page.clock.setSystemTime(Date.now() + minutes * 60_000);
+        const { requests, errors } = await open(page, { getToken: () => issue({ expiresIn: 10 }) });
+        await expect.poll(() => requests.slice(1, 3).map(({ reason }) => reason)).toEqual(['expiring', 'expiring']);
+        expect(errors).toEqual([]);
+      },
+    );
 
   test('after a token-error the frame says so in its language, and asks again', async ({ page }) => {
     let isBack = false;
@@ -88,7 +92,7 @@ export function tokenFailures(stage: Stage): void {
     expect(embedded.codes()).toEqual(['token-unavailable']);
   });
 
-  test('login-required waits as long as the host asks, or for the user', slow, async ({ page }) => {
+  test('login-required waits as long as the host asks, or for the user', { tag: '@verify' }, async ({ page }) => {
     let isBack = false;
     const embedded = await mount(page, {
       getToken: () => (isBack ? issue() : { reason: 'login-required', retryAfterMs: 600_000 }),
@@ -108,7 +112,7 @@ export function tokenFailures(stage: Stage): void {
     await expectProblem(embedded, 'token-timeout', 'Waiting for access');
   });
 
-  test('a closed port ends the frame with its token', slow, async ({ page }) => {
+  test('a closed port ends the frame with its token', { tag: '@verify' }, async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init();
     await host.send('token', await issue());
@@ -118,7 +122,7 @@ export function tokenFailures(stage: Stage): void {
     await expect(problem(host.frame, 'token-expired')).toBeVisible();
   });
 
-  test('a frame that is moved or destroyed in mid-request does no harm', slow, async ({ page }) => {
+  test('a frame that is moved or destroyed in mid-request does no harm', { tag: '@verify' }, async ({ page }) => {
     const failures: Error[] = [];
     page.on('pageerror', (error) => failures.push(error));
     const late = deferred<Token>();

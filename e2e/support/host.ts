@@ -6,11 +6,10 @@ import { demoBuild } from '#scripts/setup/build.ts';
 import type * as Sdk from '#sdk/conclave-embed.ts';
 
 /**
- * Conclave is on 127.0.0.1. `same-site`: so is the host, on another port. `cross-site`: the host is on localhost.
- * `sandboxed`: the same, and the frame keeps the SDK's sandbox.
+ * Conclave is on 127.0.0.1. `same-site`: so is the host, on another port. `sandboxed`: the host is on localhost, and the frame
+ * keeps the SDK's sandbox.
  */
-export const hostVariants = ['same-site', 'cross-site', 'sandboxed'] as const;
-export type HostVariant = (typeof hostVariants)[number];
+export type HostVariant = 'same-site' | 'sandboxed';
 
 /** A web server for an almost empty page under a strict policy, and for the SDK. */
 export interface Host {
@@ -45,7 +44,7 @@ export async function startHost(sdkFile = `${demoBuild.directory}/conclave-embed
   const origin = (variant: HostVariant) =>
     `http://${variant === 'same-site' ? '127.0.0.1' : 'localhost'}:${String(port)}`;
   return {
-    origins: [origin('same-site'), origin('cross-site')],
+    origins: [origin('same-site'), origin('sandboxed')],
     origin,
     close: () =>
       new Promise((resolve) => {

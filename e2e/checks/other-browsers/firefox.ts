@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureOtherBrowsers } from '#scripts/setup/other-browsers.ts';
 import { afterServices } from '#e2e/support/service.ts';
 import type { Tab } from './tab.ts';
 
@@ -42,7 +43,7 @@ export async function openFirefox(): Promise<Tab> {
 async function startFirefox(): Promise<string> {
   const profile = mkdtempSync(join(tmpdir(), 'conclave-firefox-'));
   const options = ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port', '0'];
-  const firefox = spawn(process.env['FIREFOX_PATH']!, options, { stdio: ['ignore', 'ignore', 'pipe'] });
+  const firefox = spawn((await ensureOtherBrowsers()).firefox, options, { stdio: ['ignore', 'ignore', 'pipe'] });
   const ended = once(firefox, 'close');
   afterServices(async () => {
     firefox.kill();

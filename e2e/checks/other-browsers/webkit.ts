@@ -2,16 +2,18 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { choosePort, releasePort } from '#scripts/cluster/ports.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureOtherBrowsers } from '#scripts/setup/other-browsers.ts';
 import { afterServices } from '#e2e/support/service.ts';
 import type { Tab } from './tab.ts';
 
 export async function openWebKit(): Promise<Tab> {
+  const programs = await ensureOtherBrowsers();
   const xvfb = ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1440x900x24'];
-  const screen = spawn(process.env['XVFB_PATH']!, xvfb, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const screen = spawn(programs.xvfb, xvfb, { stdio: ['ignore', 'pipe', 'ignore'] });
   afterServices(() => screen.kill());
   const env = { ...process.env, DISPLAY: `:${String(await once(screen.stdout, 'data')).trim()}` };
   const port = await choosePort();
-  const driver = spawn(process.env['WEBKIT_DRIVER_PATH']!, [`--port=${port}`], { env, stdio: 'ignore' });
+  const driver = spawn(programs.webKitDriver, [`--port=${port}`], { env, stdio: 'ignore' });
   afterServices(() => {
     driver.kill();
     releasePort(port);

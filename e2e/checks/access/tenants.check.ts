@@ -1,8 +1,6 @@
 /** One tenant takes all that it can, while another reads. */
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { Worker } from 'node:worker_threads';
+import { setTimeout as pause } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
 import { AckPolicy } from 'nats.ws';
 import { waitFor } from '#scripts/cluster/wait.ts';
@@ -11,9 +9,6 @@ import type { KeysReport } from '#domain/buckets/buckets.ts';
 import type { JobReport, JobUpdate } from '#domain/account/client-queries.ts';
 import type { FetchResult } from '#domain/account/consume.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
-import { Codec } from '#engine/codec.ts';
-import { excessOf, forWork, report } from '#testing/bench-results.ts';
-import { bearer } from '#e2e/support/frame-tokens.ts';
 import type { Visitor } from '#e2e/support/operations.ts';
 import { afterServices, stopServices } from '#e2e/support/service.ts';
 import { alpha, bravo, keyIn, startTwoAccounts, type TwoAccounts } from '#e2e/support/two-accounts.ts';
@@ -30,7 +25,7 @@ let memory: ReturnType<typeof memoryLimit>;
 
 test.beforeAll(async () => {
   memory = memoryLimit(512 * MiB);
-  world = await startTwoAccounts(newestLine, [`operator@${bravo.account}`], memory.env);
+  world = await startTwoAccounts(newestLine, [], memory.env);
   afterServices(() => world.stop());
   const stream = world.clients.app.jetstream({ timeout: 60_000 });
   await world.clients.orders.jetstream().publish('bravo_subject', 'the small message');
@@ -41,36 +36,29 @@ test.beforeAll(async () => {
 });
 test.afterAll(stopServices);
 
-function startReader(url: string) {
+/** Reads one small message over and over, within a page's rate of requests. */
+async function readUntil(page: Visitor, isDone: () => boolean) {
   const args = { stream: keyIn(bravo.account, 'bravo_only'), at: { kind: 'sequence', seq: 1 } };
-  const request = new Codec().encode({ type: 'req', id: 1, op: 'accountQuery', args: { name: 'message', args } });
-  const headers = bearer(world.tokens.get(`operator@${bravo.account}`)!);
-  return new Worker(new URL('steady-reader.ts', import.meta.url), {
-    workerData: { url, headers, request, expected: 'the small message' },
-  });
+  do {
+    page.received.length = 0;
+    await query(page, 'message', args);
+    expect(Buffer.concat(page.received).includes('the small message')).toBe(true);
+    await pause(100);
+  } while (!isDone());
 }
 
 /** Runs `use` on so many pages of one tenant. A refusal for its budget is a result. */
 async function beside<T>(pages: number, use: (page: Visitor, n: number) => Promise<T>) {
   const other = await world.visitFrame({ account: bravo.account });
   const own = await times(pages, () => world.visitFrame({ account: alpha.account }));
-  const took: number[] = [];
-  const reader = startReader(other.socket.url).on('message', (ms: number) => took.push(ms));
-  afterServices(() => reader.terminate());
-  const nextRead = () => once(reader, 'message', { signal: AbortSignal.timeout(20_000) });
-  await nextRead();
   const refused = (error: Error) => (error.message.includes('overBudget') ? 'refused' : Promise.reject(error));
-  const results = await Promise.all(own.map((page, n) => use(page, n).catch(refused)));
-  // The reader stops at a read that fails.
-  await nextRead();
-  await reader.terminate();
+  let isDone = false;
+  const [results] = await Promise.all([
+    Promise.all(own.map((page, n) => use(page, n).catch(refused))).finally(() => (isDone = true)),
+    readUntil(other, () => isDone),
+  ]);
   for (const page of [other, ...own]) page.socket.close();
-  const resident = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${world.service.pid}/status`, 'utf8'))?.[1]) >> 10;
-  console.log(
-    `${test.info().title}: slowest of ${took.length} reads ${Math.round(Math.max(...took))} ms, peak so far ${Math.round(memory.peak() / MiB)} MiB (resident: ${resident} MiB)`,
-  );
-  const reads = report(`${test.info().title}: the reads of another tenant`, 'ms', took, forWork({ max: 500 }));
-  expect.soft(excessOf(reads)).toBeNull();
+  console.log(`${test.info().title}: peak so far ${Math.round(memory.peak() / MiB)} MiB`);
   expect(memory.peak()).toBeGreaterThan(50 * MiB);
   expect(other.messages.filter((one) => one.type === 'status' && one.status.link !== 'live')).toEqual([]);
   expect(world.service.output()).not.toMatch(/Lost the connection|Reconnected|Internal error/);

@@ -1,14 +1,17 @@
+import { ensureOtherBrowsers } from '#scripts/setup/other-browsers.ts';
 import { mainPages } from '#e2e/support/main-pages.ts';
 import { afterServices, startService } from '#e2e/support/service.ts';
 import { expect, test } from '#e2e/support/test.ts';
 import { startWorld } from '#e2e/support/world.ts';
-import { openFirefox } from './other-browsers/firefox.ts';
-import { openWebKit } from './other-browsers/webkit.ts';
+import { openFirefox } from './firefox.ts';
+import { openWebKit } from './webkit.ts';
 
 const button = (text: string) => `//button[contains(., "${text}") and not(@aria-disabled="true")]`;
 
 test.use({ trace: 'off' });
 test.describe.configure({ timeout: 120_000 });
+// A first installation does not count against a test's time.
+test.beforeAll(ensureOtherBrowsers);
 
 for (const [browser, open] of Object.entries({ Firefox: openFirefox, WebKit: openWebKit }))
   for (const mode of ['page-only', 'service'])

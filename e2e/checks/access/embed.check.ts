@@ -1,0 +1,3 @@
+import { embedCases } from '#e2e/embed/cases.ts';
+
+embedCases('same-site');
