@@ -1,19 +1,26 @@
-import { describe, expect, it } from 'vitest';
+import { API } from 'typescript/sync';
+import { afterAll, describe, expect, it } from 'vitest';
 import { checkMessages } from './check.ts';
-import { parse } from './sources.ts';
+
+const compiler = new API();
+afterAll(() => compiler.close());
 
 const english = { 'a:title': 'Streams', 'a:lag_one': '{{count}} entry', 'a:lag_other': '{{count}} entries' };
 const chinese = { 'a:title': '流', 'a:lag_other': '{{count}} 个条目' };
 
 /** The problems found in a small, valid sample app after the given changes. `undefined` removes a message. */
 function problems({ en = {}, zh = {}, code = '' } = {}) {
-  const catalogue = (messages: object) => new Map(Object.entries(messages).filter(([, text]) => text !== undefined));
+  const catalogue = (messages: Record<string, string>) =>
+    new Map(Object.entries(messages).filter(([, text]) => text !== undefined));
   return checkMessages(
     new Map([
       ['en', catalogue({ ...english, ...en })],
       ['zh-CN', catalogue({ ...chinese, ...zh })],
     ]),
-    [parse('page.tsx', `function Page() { t('a:title'); t('a:lag', { count }); ${code} }`)],
+    [
+      compiler.createSourceFile('page.tsx', `function Page() { t('a:title'); t('a:lag', { count }); ${code} }`)
+        .sourceFile,
+    ],
   );
 }
 

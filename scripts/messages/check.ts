@@ -1,4 +1,4 @@
-import type { SourceFile } from 'typescript';
+import type { SourceFile } from 'typescript/ast';
 import type { Messages } from './catalogues.ts';
 import { fragmentsInCatalogue, fragmentsInCode } from './fragments.ts';
 import { incompleteTranslation } from './translations.ts';
@@ -10,7 +10,7 @@ import { bannedWords } from './vocabulary.ts';
  * @returns one line for each problem
  */
 export function checkMessages(catalogues: ReadonlyMap<string, Messages>, sources: readonly SourceFile[]): string[] {
-  const english = catalogues.get('en') ?? new Map();
+  const english = catalogues.get('en') ?? new Map<string, string>();
   return [
     ...wrongUses(english, sources),
     ...sources.flatMap(fragmentsInCode),

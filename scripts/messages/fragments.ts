@@ -2,7 +2,7 @@
  * Finds sentences built from fragments, which a translator cannot reorder. Combine self-contained messages with
  * `src/text/locale.ts`, and insert elements into a message with `<Message>`.
  */
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 import type { Messages } from './catalogues.ts';
 import { descendants, locationOf } from './sources.ts';
 

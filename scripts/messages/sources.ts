@@ -1,28 +1,25 @@
-/** The product's source files as syntax trees. */
-import { readFileSync, readdirSync } from 'node:fs';
-import ts from 'typescript';
+import { globSync } from 'node:fs';
+import type { Node, SourceFile } from 'typescript/ast';
+import type { API } from 'typescript/sync';
+import { root } from '#scripts/setup/run.ts';
 
-export function parse(name: string, text: string) {
-  return ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
-}
-
-/** The TypeScript files in `src`. Default: the product's code, without tests and catalogues. */
-export function readSources(root: string, paths: RegExp = /^src\/(?!testing\/|text\/catalogues\/[^/]+\/|.*\.test\.)/) {
-  return readdirSync(`${root}/src`, { recursive: true, encoding: 'utf8' })
-    .map((file) => `src/${file.replaceAll('\\', '/')}`)
-    .filter((file) => /\.tsx?$/.test(file) && paths.test(file))
-    .map((file) => parse(file, readFileSync(`${root}/${file}`, 'utf8')));
+/** The syntax trees of the product's code, without tests and catalogues. */
+export function readSources(compiler: API): SourceFile[] {
+  const exclude = ['src/testing', 'src/text/catalogues/*/*', '**/*.test.*'];
+  return globSync('src/**/*.{ts,tsx}', { cwd: root, exclude }).map(
+    (file) => compiler.createSourceFileFromFile(`${root}/${file}`).sourceFile,
+  );
 }
 
 /** A node and all its descendants. */
-export function descendants(node: ts.Node, found: ts.Node[] = []) {
+export function descendants(node: Node, found: Node[] = []): Node[] {
   found.push(node);
-  ts.forEachChild(node, (child) => void descendants(child, found));
+  node.forEachChild((child) => void descendants(child, found));
   return found;
 }
 
 /** `file:line` */
-export function locationOf(node: ts.Node) {
+export function locationOf(node: Node): string {
   const source = node.getSourceFile();
   return `${source.fileName}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}`;
 }

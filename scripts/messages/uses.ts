@@ -3,7 +3,7 @@
  * (`t('overview:title')`) or templates with a literal prefix (`t(`model:health.${health}`)`), which count as using
  * every key with that prefix.
  */
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 import { placeholdersOf, withoutContext, type Messages } from './catalogues.ts';
 import { descendants, locationOf } from './sources.ts';
 
@@ -16,7 +16,7 @@ export function wrongUses(english: Messages, sources: readonly ts.SourceFile[]) 
   const problems = [];
   for (const node of sources.flatMap((source) => descendants(source))) {
     const isPrefix = ts.isTemplateExpression(node);
-    const text = isPrefix ? node.head.text : ts.isStringLiteralLike(node) ? node.text : '';
+    const text = isPrefix ? node.head.text : ts.isStringLiteralLikeNode(node) ? node.text : '';
     if (!(isPrefix ? /^[a-z-]+:/ : /^[a-z-]+:[a-zA-Z]/).test(text) || !namespaces.has(text.split(':')[0])) continue;
     const used = keys.filter((key) => (isPrefix ? key.startsWith(text) : key === text));
     if (used.length === 0) problems.push(`${locationOf(node)}: no message ${text}${isPrefix ? '…' : ''}`);

@@ -44,8 +44,7 @@ async function bundle() {
 
 /** The declarations of all files in one, without their references to each other. */
 function declarations(): string {
-  const compiler = new API();
+  using compiler = new API();
   const text = sources.map((file) => compiler.transpileDeclarationFromFile(file).outputText).join('');
-  compiler.close();
   return text.replaceAll(/^(import|export) [^;=(]* from '\.\/[^']+';\n/gmu, '');
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Codec } from './codec.ts';
 
@@ -31,8 +31,8 @@ describe('the codec', () => {
     expect(JSON.stringify(carried(sent))).toBe(JSON.stringify(sent));
   });
 
-  it('carries any JSON', () => {
-    for (const text of fc.sample(fc.json({ stringUnit: 'binary' }), { numRuns: 300, seed: 1 }))
+  it('carries any JSON', async () => {
+    for (const text of await fc.sample(fc.json({ stringUnit: 'binary' }), { numRuns: 300, seed: 1 }))
       expect(JSON.stringify(carried(JSON.parse(text)))).toBe(JSON.stringify(JSON.parse(text)));
   });
 

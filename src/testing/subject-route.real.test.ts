@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { connectAs } from '#scripts/demo/client.ts';
 import { pollMappings } from '#collect/polls/mappings-poll.ts';
@@ -46,7 +46,9 @@ const first = fc.constantFrom(
   'plain',
 );
 const rest = fc.array(fc.constantFrom('eu', 'us', 'new', 'eu-new', 'usnew', '*x', '订单'), { maxLength: 3 });
-const generated = fc.sample(fc.tuple(first, rest), { numRuns: 2000, seed: 1 }).map((tokens) => tokens.flat().join('.'));
+const generated = (await fc.sample(fc.tuple(first, rest), { numRuns: 2000, seed: 1 })).map((tokens) =>
+  tokens.flat().join('.'),
+);
 // This one mapping would cut a character in two.
 const subjects = [...new Set(generated)].filter((subject) => !subject.startsWith('left.订单')).slice(0, 200);
 

@@ -6,8 +6,8 @@ import { inContext, natsRequest, shellArgument, shellCommand, withHereDocument, 
 
 const sh = (script: string, shell = 'sh') => execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8' });
 
-it.each(['sh', 'bash'])('every quoted argument passes through the shell unchanged: %s', (shell) => {
-  const texts = fc.sample(
+it.each(['sh', 'bash'])('every quoted argument passes through the shell unchanged: %s', async (shell) => {
+  const texts = await fc.sample(
     fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0')),
     { numRuns: 300, seed: 7 },
   );

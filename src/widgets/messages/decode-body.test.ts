@@ -53,7 +53,7 @@ describe('a structured payload', () => {
   it('in MessagePack is recognised whatever it contains', async () => {
     const anything = fc.anything({ withDate: true, withTypedArray: false, withNullPrototype: false });
     await fc.assert(
-      fc.asyncProperty(anything, async (value) => {
+      fc.property(anything, async (value) => {
         let body: Uint8Array;
         try {
           body = encodePack(value);
@@ -68,7 +68,7 @@ describe('a structured payload', () => {
 
   it('of arbitrary bytes never throws', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), async (body) => {
+      fc.property(fc.uint8Array({ maxLength: 200 }), async (body) => {
         for (const form of ['json', 'msgpack', 'cbor'] as const) await decodeBodyLines(form, body);
       }),
     );

@@ -97,7 +97,7 @@ describe('a header block', () => {
     });
   });
 
-  it('of arbitrary bytes never throws', () => {
-    fc.assert(fc.property(fc.uint8Array(), (any) => void readHeaderBlock(any)));
+  it('of arbitrary bytes never throws', async () => {
+    await fc.assert(fc.property(fc.uint8Array(), (any) => void readHeaderBlock(any)));
   });
 });

@@ -33,7 +33,7 @@ describe('Raft group reports', () => {
 
   test.prop([
     fc.array(fc.record({ ms: fc.nat(50), stream: fc.nat(20) }), { maxLength: 60 }),
-    fc.infiniteStream(fc.nat()),
+    fc.iterator(fc.nat(), { minLength: Infinity }),
   ])('do not depend on order or repetition, and are capped', (reported, chance) => {
     const words = reported.map(({ ms, stream }) => word('n1', ms, `S${String(stream)}`));
     const shuffled = words

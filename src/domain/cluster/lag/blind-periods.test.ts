@@ -88,7 +88,7 @@ describe('a series with periods without data', () => {
   test.prop([
     fc.uniqueArray(fc.nat(200), { minLength: 1, maxLength: 30 }),
     fc.uniqueArray(fc.nat(200), { maxLength: 12 }),
-    fc.infiniteStream(fc.integer({ min: gap, max: 3 })),
+    fc.iterator(fc.integer({ min: gap, max: 3 }), { minLength: Infinity }),
   ])('has no value within those periods and the recorded value outside them', (moments, edges, chance) => {
     const times = moments.toSorted((a, b) => a - b);
     const values = times.map(() => chance.next().value as number);

@@ -50,8 +50,8 @@ const withOrder = topology.chain((made) =>
 );
 
 describe('for any server reports', () => {
-  it('order and repetition make no difference', () => {
-    fc.assert(
+  it('order and repetition make no difference', async () => {
+    await fc.assert(
       fc.property(withOrder, ({ made, order }) => {
         const straight = made.model();
         expect(made.model(1000, order)).toEqual(straight);
@@ -60,8 +60,8 @@ describe('for any server reports', () => {
     );
   });
 
-  it("each link's state follows from its two ends, and none is healthy without a report", () => {
-    fc.assert(
+  it("each link's state follows from its two ends, and none is healthy without a report", async () => {
+    await fc.assert(
       fc.property(topology, (made) => {
         for (const { endStatuses: words, state, mark, kind } of made.model().links) {
           const listed = words.filter((word) => word === 'listed').length;
@@ -76,8 +76,8 @@ describe('for any server reports', () => {
     );
   });
 
-  it('reports from unresponsive servers are ignored', () => {
-    fc.assert(
+  it('reports from unresponsive servers are ignored', async () => {
+    await fc.assert(
       fc.property(topology, (made) => {
         const responding = new Set(
           made.servers.filter((server) => server.presence === 'answering').map(({ name }) => name),
@@ -90,8 +90,8 @@ describe('for any server reports', () => {
     );
   });
 
-  it('each pair in a cluster has one link, each key is unique, and each server appears once', () => {
-    fc.assert(
+  it('each pair in a cluster has one link, each key is unique, and each server appears once', async () => {
+    await fc.assert(
       fc.property(topology, (made) => {
         const { links, servers, clusters } = made.model();
         expect(new Set(links.map(({ key }) => key)).size).toBe(links.length);
@@ -106,8 +106,8 @@ describe('for any server reports', () => {
     );
   });
 
-  it('the states of a tally add up to its links', () => {
-    fc.assert(
+  it('the states of a tally add up to its links', async () => {
+    await fc.assert(
       fc.property(topology, (made) => {
         const { links } = made.model();
         const { of, states, up } = linkTallyOf(links);
@@ -118,8 +118,8 @@ describe('for any server reports', () => {
     );
   });
 
-  it('an unchanged model keeps its identity, as do unchanged links in a changed one', () => {
-    fc.assert(
+  it('an unchanged model keeps its identity, as do unchanged links in a changed one', async () => {
+    await fc.assert(
       fc.property(topology, (made) => {
         const before = made.model();
         expect(made.model(1000, made.words(), before)).toBe(before);
@@ -133,8 +133,8 @@ describe('for any server reports', () => {
     );
   });
 
-  it('everything is unknown once updates stop', () => {
-    fc.assert(
+  it('everything is unknown once updates stop', async () => {
+    await fc.assert(
       fc.property(topology, (made) => {
         const { links, servers } = toStaleTopology(made.model());
         for (const { mark, state, rtt: measured } of links)

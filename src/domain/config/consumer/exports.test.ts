@@ -42,7 +42,7 @@ const sent = (config: ConsumerConfig) => ({
   metadata: Object.fromEntries(Object.entries(config.metadata).filter(([key]) => !isServerMetadata(key))),
 });
 
-describe('a command line', () => {
+describe('a command line', async () => {
   const texts = fc.record({
     description: anyText,
     filterSubject: anyText,
@@ -52,7 +52,7 @@ describe('a command line', () => {
   const simple = fc.tuple(named, texts).map(([{ name: own, metadata }, given]) => {
     return consumerConfig({ ...given, name: own, durableName: own, metadata });
   });
-  const configs = fc.sample(fc.oneof(named, simple), { numRuns: 200, seed: 11 });
+  const configs = await fc.sample(fc.oneof(named, simple), { numRuns: 200, seed: 11 });
   const streams = configs.map((_, index) => hostileNames[index % hostileNames.length] ?? 'S');
 
   it('that adds a consumer passes every string unchanged, as an option or in a file', () => {

@@ -25,14 +25,14 @@ describe('locating a JSON syntax error', () => {
     expect(jsonFault(text)).toEqual({ line, column, found });
   });
 
-  it('finds an error exactly when the parser does', () => {
+  it('finds an error exactly when the parser does', async () => {
     const broken = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom('', ',', '}', '"', 'x', '\n', '\\'))
       .map(([text, at, put]) => {
         const place = at % (text.length + 1);
         return text.slice(0, place) + put + text.slice(place + 1);
       });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.json(), broken), (text) => {
         expect(jsonFault(text) === null).toBe(parses(text));
       }),

@@ -134,7 +134,7 @@ test.prop([someEntries, someEntries, someEntries])(
       [typed, present, merged.typed],
       [present, typed, merged.present],
     ] as const) {
-      const expected = ['a', 'b', 'c'].flatMap((key) => {
+      const expected = (['a', 'b', 'c'] as const).flatMap((key) => {
         const value = own[key] === before[key] ? other[key] : own[key];
         return value === undefined ? [] : [[key, value]];
       });

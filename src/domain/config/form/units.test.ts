@@ -44,8 +44,8 @@ describe('parsing sizes', () => {
     expect(value(parseBytes(text))).toBe(fault);
   });
 
-  it('round-trips a formatted size exactly', () => {
-    fc.assert(
+  it('round-trips a formatted size exactly', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n }), (bytes) => {
         expect(value(parseBytes(bytesText(count(bytes))))).toBe(count(bytes));
       }),
@@ -128,8 +128,8 @@ describe('parsing durations', () => {
     expect(wordsOf('1 second, 10 s;1m 2m ')).toEqual(['1 second', '10 s', '1m', '2m']);
   });
 
-  it('formats a duration in its largest exact unit and round-trips it', () => {
-    fc.assert(
+  it('formats a duration in its largest exact unit and round-trips it', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n }), (ns) => {
         expect(value(parseDuration(durationText(count(ns))))).toBe(count(ns));
       }),

@@ -65,8 +65,8 @@ describe('a body preview', () => {
     expect(previewOf(of(0xff, 0x00))).toEqual({ kind: 'bytes', hex: 'ff 00', cut: false });
   });
 
-  it('is produced for any bytes without throwing', () => {
-    fc.assert(
+  it('is produced for any bytes without throwing', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), fc.string(), (body, type) => {
         previewOf(body);
         detectCompression(body, type);
@@ -108,8 +108,8 @@ describe('the compression of a body', () => {
 });
 
 describe('the lines of a JSON document', () => {
-  it('represent the same value as the text', () => {
-    fc.assert(
+  it('represent the same value as the text', async () => {
+    await fc.assert(
       fc.property(fc.json(), (text) => {
         const lines = jsonLines(text);
         expect(lines).not.toBeNull();

@@ -56,9 +56,9 @@ describe('compression detection', () => {
     expect(taken.every(([method = 0]) => (method & 15) === 8 && method <= 0x78)).toBe(true);
   });
 
-  it('returns a known compression or null for any bytes and header', () => {
+  it('returns a known compression or null for any bytes and header', async () => {
     const packings = ['gzip', 'zlib', 'zstd', 'snappy', 's2', 'lz4', null];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), fc.string(), (body, encoding) => {
         expect(packings).toContain(detectCompression(body, encoding));
       }),

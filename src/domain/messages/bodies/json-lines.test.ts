@@ -67,9 +67,9 @@ describe('the lines of a JSON document', () => {
     expect(jsonLines(`[${' '.repeat(3_900_000)}]`)).toHaveLength(2);
   });
 
-  it('are produced exactly when the text is valid JSON', () => {
+  it('are produced exactly when the text is valid JSON', async () => {
     const chunks = fc.constantFrom('{', '}', '[', ']', ',', ':', '"', '\\', '"a"', '1', '-', 'e', 'true', 'null', ' ');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(chunks, { maxLength: 12 }), (parts) => {
         const text = parts.join('');
         let isJson = true;

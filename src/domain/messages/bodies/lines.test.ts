@@ -9,8 +9,8 @@ const openings = (lines: readonly BodyLine[]) =>
 const nested = (depth: number) => `${'['.repeat(depth)}${']'.repeat(depth)}`;
 
 describe('the lines of a value', () => {
-  it('close each bracket at the same depth and have the right number of children', () => {
-    fc.assert(
+  it('close each bracket at the same depth and have the right number of children', async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), (text) => {
         const lines = jsonLines(text) ?? [];
         for (const { index, close, size, bracket } of openings(lines)) {
@@ -59,8 +59,8 @@ describe('the lines of a value', () => {
 });
 
 describe('folding', () => {
-  it('hides only the contents of a fold, including nested folds', () => {
-    fc.assert(
+  it('hides only the contents of a fold, including nested folds', async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), fc.array(fc.nat(30)), (text, chosen) => {
         const lines = jsonLines(text) ?? [];
         const opened = openings(lines);

@@ -75,9 +75,9 @@ describe('MessagePack validation', () => {
     expect(isCompleteMessagePack(body)).toBe(false);
   });
 
-  it('handles any bytes without reading out of bounds', () => {
+  it('handles any bytes without reading out of bounds', async () => {
     const tokens = fc.constantFrom(...Array.from({ length: 256 }, (_, first) => first), 0xdd, 0xdf, 0xc9, 0);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(tokens, { maxLength: 30 }), (bytes) => {
         expect(typeof isCompleteMessagePack(of(...bytes))).toBe('boolean');
       }),

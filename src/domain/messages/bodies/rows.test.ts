@@ -8,8 +8,8 @@ import { wrapText } from './text-lines.ts';
 const anyBytes = fc.uint8Array({ maxLength: 100 });
 
 describe('hex dump rows', () => {
-  it('contain every byte once, sixteen per row, at the right offset', () => {
-    fc.assert(
+  it('contain every byte once, sixteen per row, at the right offset', async () => {
+    await fc.assert(
       fc.property(anyBytes, (body) => {
         const rows = Array.from({ length: hexRows(body) }, (_, row) => hexRow(body, row));
         expect(rows.flatMap(({ hex }) => hex.split(/ +/)).map((pair) => parseInt(pair, 16))).toEqual([...body]);
@@ -35,8 +35,8 @@ describe('hex dump rows', () => {
 describe('wrapped lines', () => {
   const anyText = fc.array(fc.constantFrom('a', 'é', '漢', '😀', '\n', '\r', ' ')).map((parts) => parts.join(''));
 
-  it('lose nothing, split no character and respect the maximum width', () => {
-    fc.assert(
+  it('lose nothing, split no character and respect the maximum width', async () => {
+    await fc.assert(
       fc.property(anyText, fc.integer({ min: 1, max: 8 }), (text, columns) => {
         const lines = wrapText(text, columns);
         expect(lines.join('').replaceAll('\n', '')).toBe(text.replaceAll('\n', ''));
@@ -104,8 +104,8 @@ describe('the likely formats of a body', () => {
     expect(likelyFormats(text(4 * 1024 * 1024 + 1), '')).toEqual(['hex']);
   });
 
-  it('have no duplicates and always include one that shows every byte', () => {
-    fc.assert(
+  it('have no duplicates and always include one that shows every byte', async () => {
+    await fc.assert(
       fc.property(anyBytes, fc.constantFrom('', 'application/cbor', 'a/msgpack'), (body, type) => {
         const forms = likelyFormats(body, type);
         expect(new Set(forms).size).toBe(forms.length);

@@ -7,8 +7,8 @@ const of = (...values: number[]) => new Uint8Array(values);
 const anyText = fc.string({ unit: 'binary', maxLength: 60 });
 
 describe('decoding UTF-8', () => {
-  it('returns the original text', () => {
-    fc.assert(
+  it('returns the original text', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(textOf(bytes(text))).toBe(text);
       }),
@@ -29,8 +29,8 @@ describe('decoding UTF-8', () => {
 });
 
 describe('the start of a text', () => {
-  it('contains every complete character, wherever the bytes are cut', () => {
-    fc.assert(
+  it('contains every complete character, wherever the bytes are cut', async () => {
+    await fc.assert(
       fc.property(anyText, fc.nat(200), (text, maximum) => {
         const whole = bytes(text);
         const start = textStart(whole, maximum);

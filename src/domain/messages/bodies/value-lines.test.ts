@@ -38,9 +38,9 @@ describe('the lines of a decoded value', () => {
     expect(first?.content.kind === 'value' && first.content.text.length).toBe(129);
   });
 
-  it('are produced for any value without throwing', () => {
+  it('are produced for any value without throwing', async () => {
     const anything = fc.anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true });
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (value) => {
         const lines = valueLines(value) ?? [];
         const count = (kind: string) => lines.filter(({ content }) => content.kind === kind).length;

@@ -81,12 +81,12 @@ describe('the parts of zstd data', () => {
     expect(ends(...head, ...numerous)).toHaveLength(5000);
   });
 
-  it('are ordered and in bounds for any input', () => {
+  it('are ordered and in bounds for any input', async () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
       fc.uint8Array({ maxLength: 200 }).map((rest) => of(...head, ...rest)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (body) => {
         const found = [0, ...zstdParts(body, 2 ** 31), body.length];
         expect(found.every((end, index) => index === 0 || end >= (found[index - 1] ?? 0))).toBe(true);
