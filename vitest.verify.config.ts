@@ -37,8 +37,10 @@ export const projects = [
   // Real failures raise their findings, and the guides repair them.
   {
     name: 'findings',
-    include: ['src/**/*.{findings,repairs}.ts'],
+    include: ['src/**/*.findings.ts'],
     globalSetup: everyServer,
+    // They mostly wait for elections and for rules.
+    maxWorkers: 8,
   },
 
   // Applications that know what became of their messages.

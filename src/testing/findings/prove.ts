@@ -1,4 +1,3 @@
-import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import type { ConnectRequest } from '#contract/features/sign-in.ts';
@@ -43,16 +42,9 @@ export async function watchFindings(
     const caused = Date.now();
     const stated = statedTime(code);
     const finding = find(await incidents.until((rows) => find(rows)?.severity === severity, code, stated))!;
-    const raisedAfter = Date.now() - caused;
+    console.log(`${code} ${severity}: raised after ${Date.now() - caused} ms of ${stated}`);
     await repair();
-    const repaired = Date.now();
     await incidents.until((rows) => find(rows) === undefined, `the end of ${code}`, clearsWithin);
-    const result = { code, severity, raisedAfter, stated, clearedAfter: Date.now() - repaired };
-    console.log(
-      `${code} ${severity}: raised after ${raisedAfter} ms of ${stated}, cleared after ${result.clearedAfter} ms`,
-    );
-    mkdirSync('.cache', { recursive: true });
-    appendFileSync('.cache/findings.jsonl', `${JSON.stringify(result)}\n`);
     expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
     return finding;
   }

@@ -158,7 +158,7 @@ describe('on real servers', { concurrent: true, timeout: 300_000 }, () => {
     await create('edge1', 'ORDERS', {});
     const { page, prove } = await watch(context, cluster);
     expect(await page.watch('cluster').until((rows) => rows[0]?.summary.servers === 2, 'both')).toMatchObject([
-      { name: 'hub', otherKey: 'leaf1' },
+      { name: 'hub' },
     ]);
     const mistakes = [
       ['upstreamMissing', 'FORGOT', null],

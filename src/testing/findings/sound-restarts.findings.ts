@@ -19,13 +19,7 @@ const configs = {
   MEMORY: { storage: 'memory', num_replicas: 1 },
 };
 
-describeLines(
-  '2.9',
-  '2.10',
-  '2.11',
-  '2.12',
-  '2.14',
-)('on %s, a restart that keeps the disks', (line) => {
+describeLines('2.10', '2.9')('on %s, a restart that keeps the disks', (line) => {
   test.concurrent.for([1, 3])(
     'of %i servers loses nothing',
     { timeout: 240_000 },

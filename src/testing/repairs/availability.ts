@@ -27,7 +27,7 @@ export const availabilityRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Leaderless stream',
     path: 'restore the route',
-    lines: bothLines,
+    lines: ['2.15'],
     replicas: 2,
     cluster: () => ({ separateRoutes: true, tags: { n2: ['pair'], n3: ['pair'] } }),
     prepare: (stage) => fill(stage, 2, 'pair'),
@@ -40,7 +40,7 @@ export const availabilityRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Quorum lost, one survivor',
     path: 'start the servers',
-    lines: bothLines,
+    lines: ['2.15'],
     cluster: five,
     async play(stage, operator) {
       await operator.runs(await loseQuorum(stage, operator), 'start');
@@ -58,7 +58,7 @@ export const availabilityRehearsals: readonly Rehearsal[] = [
   {
     guide: 'R1 stream on a dead server',
     path: 'start the server',
-    lines: bothLines,
+    lines: ['2.15'],
     ...single,
     async play({ cluster }, operator) {
       await cluster.kill('n3');

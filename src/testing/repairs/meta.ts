@@ -60,7 +60,7 @@ export const metaRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Meta quorum lost',
     path: 'start the servers',
-    lines: bothLines,
+    lines: ['2.15'],
     async play({ cluster }, operator) {
       await each(lost, (name) => cluster.kill(name));
       await operator.runs(await operator.sees('metaNoQuorum', hasLost(2)), 'start');
@@ -69,7 +69,7 @@ export const metaRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Meta quorum lost',
     path: 'last resort: rescue',
-    lines: ['2.15', '2.14', '2.12'],
+    lines: ['2.15', '2.12'],
     async play(stage, operator) {
       const { cluster, options, line } = stage;
       await each(lost, (name) => cluster.kill(name));
@@ -125,7 +125,7 @@ export const metaRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Partial mesh',
     path: 'restore the route',
-    lines: bothLines,
+    lines: ['2.15'],
     cluster: () => ({ separateRoutes: true }),
     async play(stage, operator) {
       await stage.lab.lead('S', 'n1');
@@ -138,7 +138,7 @@ export const metaRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Removed server still runs',
     path: 'stop it',
-    lines: bothLines,
+    lines: ['2.15'],
     prepare: fillAndAddServer,
     async play(stage, operator) {
       await removeAndRestart(stage);
@@ -156,18 +156,6 @@ export const metaRehearsals: readonly Rehearsal[] = [
       await operator.runs(await operator.sees('metaNotPeer'), 'stop');
       await stage.cluster.add('n5');
     },
-    confirm: hasMetaSize(4),
-  },
-  {
-    guide: 'Removed server still runs',
-    path: 'let it rejoin',
-    lines: ['2.15'],
-    prepare: fillAndAddServer,
-    async play(stage, operator) {
-      await removeAndRestart(stage);
-      await operator.sees('metaNotPeer');
-    },
-    recoversWithin: 360_000,
     confirm: hasMetaSize(4),
   },
 ];

@@ -33,7 +33,6 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
   const stream = (await streams.until((rows) => rows.some(isOurs), 'the stream', 60_000)).find(isOurs)!.key;
   const { run, permitted } = operate(line, () => cluster, commands);
   const seen = new Set<string>();
-  let firstSeen: number | undefined;
 
   async function until(isSo: (rows: readonly Incident[]) => boolean, what: string, ms: number) {
     return incidents.until(isSo, what, ms).catch(() => {
@@ -46,7 +45,6 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
     const find = (rows: readonly Incident[]) => openFindings(rows).find((one) => one.code === code && isWanted(one));
     const finding = find(await until((rows) => find(rows) !== undefined, code, 150_000))!;
     seen.add(finding.id);
-    firstSeen ??= Date.now();
     return finding;
   }
 
@@ -114,14 +112,13 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
     }
   }
 
-  /** Waits until the incidents that were seen are resolved and no problem is left. Returns the ms since the first. */
-  async function seesRecovery(ms = 150_000): Promise<number> {
+  /** Waits until the incidents that were seen are resolved and no problem is left. */
+  async function seesRecovery(): Promise<void> {
     const isLeft = (incident: Incident) =>
       (isProblem(incident) && incident.severity !== 'P3') ||
       (incident.phase !== 'resolved' && incident.findings.some(({ id }) => seen.has(id)));
-    await until((rows) => !rows.some(isLeft), 'the recovery', ms);
+    await until((rows) => !rows.some(isLeft), 'the recovery', 150_000);
     expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
-    return Date.now() - (firstSeen ?? NaN);
   }
 
   return { sees, seesStream, presses, rebuilds, runs, performs, seesRecovery, permitted, page, stream };

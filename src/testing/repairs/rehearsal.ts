@@ -19,8 +19,6 @@ export interface Rehearsal {
   readonly play: (stage: Stage, operator: Operator) => Promise<void>;
   /** How many messages this path gives up. Default: none. */
   readonly loses?: number;
-  /** In ms. */
-  readonly recoversWithin?: number;
   /** Further proof, after the recovery. */
   readonly confirm?: (stage: Stage) => Promise<void>;
 }

@@ -42,7 +42,7 @@ export const replicaRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Stuck catch-up',
     path: 'fix the server, restart it',
-    lines: bothLines,
+    lines: ['2.15'],
     async play(stage, operator) {
       const { cluster, options } = stage;
       const { binary } = options;

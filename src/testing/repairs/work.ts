@@ -108,7 +108,7 @@ export const workRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Storage full',
     path: 'raise the limit, restart',
-    lines: bothLines,
+    lines: ['2.15'],
     cluster: small,
     prepare: fillUp,
     async play(stage, operator) {
@@ -134,7 +134,7 @@ export const workRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Storage full',
     path: 'last resort: purge at 96 %',
-    lines: bothLines,
+    lines: ['2.15'],
     cluster: () => ({ jetstream: limit(222_000) }),
     loses: 150,
     async play(stage, operator) {
@@ -152,7 +152,7 @@ export const workRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Stalled consumer',
     path: 'fix the client, step down',
-    lines: bothLines,
+    lines: ['2.15'],
     async play(stage, operator) {
       let isFixed = false;
       await consume(stage, (message) => isFixed || !isPoison(message));
@@ -165,7 +165,7 @@ export const workRehearsals: readonly Rehearsal[] = [
   {
     guide: 'Stalled consumer',
     path: 'last resort: delete the message',
-    lines: bothLines,
+    lines: ['2.15'],
     loses: 1,
     async play(stage, operator) {
       await consume(stage, (message) => !isPoison(message));

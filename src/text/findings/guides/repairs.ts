@@ -20,7 +20,7 @@ import {
 } from './aids.ts';
 import type { Guides, StepAid } from './guide.ts';
 
-/** The guides that `npm run verify repairs` follows on real servers: see docs/use/repairs.md. */
+/** The guides that `npm run verify findings` follows on real servers: see docs/use/repairs.md. */
 export const repairGuides: Guides<FindingCode> = {
   metaNoQuorum(finding) {
     const missing = namedServers(finding, 'servers');
