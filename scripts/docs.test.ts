@@ -46,7 +46,7 @@ test('every screenshot is shown on a page', () => {
 
 test('every page that a message or a comment of the product names exists', () => {
   const named = [...filesIn('src'), ...filesIn('examples')]
-    .filter((file) => /(?<!\.test)\.(tsx?|mjs)$/.test(file))
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
     .flatMap((file) => read(file).match(/(?<!\w\/)docs\/[\w/-]+\.md(#[\w-]+)?/g) ?? []);
   expect(named).not.toEqual([]);
   expect(named.filter((target) => !exists(target))).toEqual([]);

@@ -8,7 +8,7 @@ const intoTheCheckout = [
 ];
 
 /** Runs `npm ci` unless the installed packages match the lock file. Returns whether it ran. */
-export async function ensureDependencies() {
+export async function ensureDependencies(): Promise<boolean> {
   if (isInstalled(root)) return false;
   const { code, output } = await runNpm(['ci', '--no-audit', '--no-fund', ...intoTheCheckout]);
   if (code !== 0) throw new Error(`npm ci failed:\n${output.trim()}`);
@@ -19,7 +19,7 @@ export async function ensureDependencies() {
  * Compares the lock file with the record that npm writes at the end of every installation, whoever started it.
  * @param folder of a package
  */
-export function isInstalled(folder: string) {
+export function isInstalled(folder: string): boolean {
   const record = `${folder}/node_modules/.package-lock.json`;
   if (!existsSync(record)) return false;
   const installed = packagesIn(record);
@@ -32,6 +32,7 @@ export function isInstalled(folder: string) {
 }
 
 /** @returns by path */
-function packagesIn(lockFile: string): Map<string, { version: string; optional?: boolean }> {
-  return new Map(Object.entries(JSON.parse(readFileSync(lockFile, 'utf8')).packages));
+function packagesIn(lockFile: string) {
+  const { packages } = JSON.parse(readFileSync(lockFile, 'utf8')) as { packages: Record<string, { version: string; optional?: boolean }> };
+  return new Map(Object.entries(packages));
 }

@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 /** The checkout's path, without a trailing slash. */
-export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(/[\\/]$/, '');
+export const root = join(import.meta.dirname, '../..');
 
 /** Everything the project generates besides `dist`. Ignored by git. */
 export const cacheDirectory = `${root}/.cache`;
@@ -12,10 +11,7 @@ export const cacheDirectory = `${root}/.cache`;
 export interface Options {
   /** Added to this process's environment. */
   env?: Record<string, string | undefined>;
-  /** Milliseconds. */
   timeoutMs?: number;
-  /** Sent at the timeout; defaults to SIGTERM. */
-  killSignal?: NodeJS.Signals;
   onLine?: (line: string) => void;
 }
 
@@ -34,22 +30,21 @@ export function run(
       env: { ...process.env, ...options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
       timeout: options.timeoutMs,
-      killSignal: options.killSignal,
     });
     let stdout = '';
     let output = '';
     let rest = '';
-    const take = (chunk: Buffer) => {
+    const take = (chunk: string) => {
       output += chunk;
       const lines = (rest + chunk).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) options.onLine?.(line);
     };
-    child.stdout.on('data', (chunk) => {
+    child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       stdout += chunk;
       take(chunk);
     });
-    child.stderr.on('data', take);
+    child.stderr.setEncoding('utf8').on('data', take);
     child.on('error', (error) => resolve({ code: 127, stdout, output: output + error.message }));
     child.on('close', (code) => resolve({ code: code ?? 1, stdout, output }));
   });
@@ -73,6 +68,6 @@ export const programFile = (name: string): string => (process.platform === 'win3
  * Runs an installed package's binary by its file, without a shell or `npx`.
  * @param file relative to node_modules
  */
-export function runPackage(file: string, args: readonly string[], options?: Parameters<typeof run>[2]) {
+export function runPackage(file: string, args: readonly string[], options?: Options) {
   return run(process.execPath, [`${root}/node_modules/${file}`, ...args], options);
 }

@@ -50,11 +50,14 @@ const missing = (released: readonly string[], today: readonly string[]) =>
 describe('every name from the third release still exists', () => {
   const codes = [accountCodes, conclaveCodes, expectedCodes, metaCodes, replicaCodes, serverCodes, workCodes];
   it.each([
-    ['scripts', Object.keys(scripts)],
     ['findingCodes', codes.flat()],
     ['thresholds', Object.keys(thresholdTable)],
   ] as const)('%s', (kind, today) => {
     expect(missing(names[kind], today)).toEqual([]);
+  });
+
+  it('scripts, except for the aliases that `npm run verify` has replaced', () => {
+    expect(missing(names.scripts, Object.keys(scripts)).filter((name) => !name.startsWith('check:'))).toEqual([]);
   });
 
   it('commands', () => {
