@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { onPath } from './programs.ts';
 import { cacheDirectory, run } from './run.ts';
@@ -14,27 +14,19 @@ const packages = {
   prometheus: 'prometheus',
 };
 
-/**
- * Finds programs on PATH, or installs them into the project's cache.
- * @returns that leads to all of them; rejects with installation instructions
- */
-export async function ensureFromConda(...programs: (keyof typeof packages)[]): Promise<{ PATH: string }> {
-  const prefix = `${cacheDirectory}/conda`;
-  const missing = programs.filter((name) => onPath([name]) === undefined && !existsSync(`${prefix}/bin/${name}`));
+/** Finds programs on PATH, or installs them into the project's cache, which it adds to PATH. */
+export async function ensureFromConda(...programs: (keyof typeof packages)[]): Promise<void> {
+  const folder = `${cacheDirectory}/programs`;
+  process.env['PATH'] += delimiter + folder;
+  const missing = programs.filter((name) => onPath([name]) === undefined);
+  if (missing.length === 0) return;
+  // Each program is one file, which is moved into place because tests that run side by side may ask for the same one.
+  mkdirSync(folder, { recursive: true });
+  const prefix = `${folder}/.new-${process.pid}`;
   const wanted = missing.map((name) => packages[name]);
-  if (missing.length > 0) await installFromConda(prefix, wanted, `Put ${missing.join(', ')} on PATH`);
-  return { PATH: `${process.env['PATH'] ?? ''}${delimiter}${prefix}/bin` };
-}
-
-/**
- * @param line of Node, such as `22` or `20.19`
- * @returns the folder with its `node` and its `npm`
- */
-export async function ensureNodeFromConda(line: string): Promise<string> {
-  const prefix = `${cacheDirectory}/conda-node-${line}`;
-  if (!existsSync(`${prefix}/bin/node`))
-    await installFromConda(prefix, [`nodejs=${line}`], `Unpack Node ${line} into ${prefix}`);
-  return `${prefix}/bin`;
+  await installFromConda(prefix, wanted, `Put ${missing.join(', ')} on PATH`);
+  for (const name of missing) renameSync(`${prefix}/bin/${name}`, `${folder}/${name}`);
+  rmSync(prefix, { recursive: true });
 }
 
 /**
@@ -42,9 +34,8 @@ export async function ensureNodeFromConda(line: string): Promise<string> {
  * @param otherWay for someone without micromamba
  */
 export async function installFromConda(prefix: string, wanted: readonly string[], otherWay: string) {
-  const verb = existsSync(`${prefix}/conda-meta`) ? 'install' : 'create';
   const { code, output } = await run('micromamba', [
-    verb,
+    'create',
     '--yes',
     '--prefix',
     prefix,

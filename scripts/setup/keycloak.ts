@@ -8,7 +8,7 @@ const sha256 = '77657f30b7e90d70f727712ce1c967f430fd6a5e9f458d32d8c6df0635345f47
 const oldestJava = 21;
 
 /** @returns rejects with installation instructions */
-export async function ensureKeycloak(): Promise<{ KEYCLOAK_ARCHIVE: string; JAVA_HOME: string }> {
+export async function ensureKeycloak(): Promise<{ archive: string; javaHome: string }> {
   const folder = `${cacheDirectory}/keycloak`;
   const archive = `${folder}/keycloak-quarkus-dist-${version}.tar.gz`;
   if (!existsSync(archive)) {
@@ -23,7 +23,7 @@ export async function ensureKeycloak(): Promise<{ KEYCLOAK_ARCHIVE: string; JAVA
       throw new Error(`Save ${artifact} from Maven Central as ${archive}, or install Maven.\n${output.trim()}`);
   }
   if (!hasHash(archive, sha256)) throw new Error(`${archive} is not the pinned file. Delete it.`);
-  return { KEYCLOAK_ARCHIVE: archive, JAVA_HOME: await ensureJava() };
+  return { archive, javaHome: await ensureJava() };
 }
 
 async function ensureJava() {

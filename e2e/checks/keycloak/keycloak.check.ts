@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { stopServices } from '#e2e/support/service.ts';
 import { password, test } from '#e2e/support/team.ts';
-import { look } from '#e2e/checks/questions/look.ts';
 import { startKeycloak } from './keycloak.ts';
 
 test.afterEach(stopServices);
@@ -12,12 +11,6 @@ const minutes = { timeout: 180_000 };
 const alert = (page: Page) => page.getByTestId('service-screen').getByRole('alert');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const expectRole = (page: Page, role: string) => expect(page.getByText(`· ${role}`)).toBeVisible(minutes);
-
-async function timed(what: string, wait: Promise<unknown>) {
-  const start = Date.now();
-  await wait;
-  console.log(`${what} took effect after ${Math.round((Date.now() - start) / 1000)} s`);
-}
 
 async function signIn(page: Page) {
   await click(page, 'Continue with single sign-on');
@@ -74,7 +67,6 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await click(laptop, 'Sign out');
     await signIn(laptop);
     await expectRole(laptop, 'administrator');
-    await look(laptop, 'keycloak-signed-in');
     expect(await admin('GET', `${client}/offline-sessions`)).toEqual([]);
   });
 
@@ -85,7 +77,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await expectRole(phone, 'administrator');
     await admin('PUT', `${user}/groups/${dev.id}`);
     await admin('DELETE', `${user}/groups/${sre.id}`);
-    await timed('A changed group', Promise.all([laptop, phone].map((page) => expectRole(page, 'viewer'))));
+    await Promise.all([laptop, phone].map((page) => expectRole(page, 'viewer')));
   });
 
   await test.step('a sign-out in Conclave revokes the token of that browser alone', async () => {
@@ -99,7 +91,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await expect.poll(service.output, minutes).toMatch(/does not confirm sign-ins.*--oidc-client-secret-file/);
     await saveSecret();
     await admin('PUT', `${user}/groups/${sre.id}`);
-    await timed('The new secret', expectRole(laptop, 'administrator'));
+    await expectRole(laptop, 'administrator');
   });
 
   await test.step('a logout at Keycloak closes the console in that browser alone', async () => {
@@ -109,9 +101,8 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await logout.goto(`${issuer}/protocol/openid-connect/logout`);
     await click(logout, 'Logout');
     await logout.close();
-    await timed('A logout', expect(alert(laptop)).toContainText('has ended your sign-in', minutes));
-    await look(laptop, 'keycloak-logged-out');
     await admin('DELETE', `${user}/groups/${sre.id}`);
+    await expect(alert(laptop)).toContainText('has ended your sign-in', minutes);
     await expectRole(phone, 'viewer');
   });
 });

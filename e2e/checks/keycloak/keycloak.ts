@@ -5,18 +5,25 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureKeycloak } from '#scripts/setup/keycloak.ts';
 import { outputOf, portForProgram } from '#e2e/support/programs.ts';
 import { afterServices } from '#e2e/support/service.ts';
 
 /** A new Keycloak in development mode. As `localhost`, it is another site than a service on 127.0.0.1. */
 export async function startKeycloak() {
+  const { archive, javaHome } = await ensureKeycloak();
   const [folder, port, password] = [
     mkdtempSync(join(tmpdir(), 'conclave-keycloak-')),
     await portForProgram(),
     randomUUID(),
   ];
-  await outputOf('tar', '-xzf', process.env['KEYCLOAK_ARCHIVE']!, '-C', folder, '--strip-components=1');
-  const env = { ...process.env, KC_BOOTSTRAP_ADMIN_USERNAME: 'admin', KC_BOOTSTRAP_ADMIN_PASSWORD: password };
+  await outputOf('tar', '-xzf', archive, '-C', folder, '--strip-components=1');
+  const env = {
+    ...process.env,
+    JAVA_HOME: javaHome,
+    KC_BOOTSTRAP_ADMIN_USERNAME: 'admin',
+    KC_BOOTSTRAP_ADMIN_PASSWORD: password,
+  };
   const args = ['start-dev', '--http-host=127.0.0.1', `--http-port=${port}`];
   const child = spawn(join(folder, 'bin/kc.sh'), args, { env, stdio: 'ignore', detached: true });
   const exited = once(child, 'exit');

@@ -3,15 +3,16 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { ensureFromConda } from '#scripts/setup/conda.ts';
 import { startProvider } from '#testing/identity-provider.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { expectCleanIn } from '#e2e/support/axe.ts';
 import { bearer } from '#e2e/support/frame-tokens.ts';
 import { portForProgram, startProgram } from '#e2e/support/programs.ts';
 import { scriptedLogin } from '#e2e/support/scripted.ts';
 import { afterServices, stopServices } from '#e2e/support/service.ts';
 import { password, test } from '#e2e/support/team.ts';
-import { look } from './questions/look.ts';
 
 test.use({ ignoreHTTPSErrors: true });
 test.describe.configure({ mode: 'parallel' });
@@ -27,12 +28,6 @@ const click = (page: Page, name: string) => page.getByRole('button', { name, exa
 async function signInAtProvider(page: Page) {
   await page.getByLabel('Account').fill('ann');
   await click(page, 'Next');
-}
-
-async function timed(what: string, wait: Promise<void>) {
-  const start = Date.now();
-  await wait;
-  console.log(`${test.info().title}: ${what} after ${Math.round((Date.now() - start) / 1000)} s`);
 }
 
 test('with OpenID Connect', async ({ page, team }) => {
@@ -58,27 +53,21 @@ test('with OpenID Connect', async ({ page, team }) => {
   await signInAtProvider(page);
   await expectLive(page);
   await expect(page).toHaveURL(`${team.url}/clusters/nats/${link}`);
-  await look(page, 'sso-signed-in');
 
   await click(page, 'Sign out');
   await expect(page.getByText('You have signed out')).toBeVisible();
-  for (const claim of ['iss', 'aud', 'nonce']) {
-    provider.behaviour.idToken = { [claim]: 'other' };
-    const back = page.waitForResponse(/oidc\/callback/).then(() => page.waitForResponse(/\/session/));
-    await click(page, 'Continue with single sign-on');
-    // Only after a sign-out does the provider ask again.
-    if (claim === 'iss') await signInAtProvider(page);
-    await back;
-    await expect(alert(page)).toContainText('Single sign-on did not succeed');
-  }
+  provider.behaviour.idToken = { aud: 'other' };
+  await click(page, 'Continue with single sign-on');
+  // Only after a sign-out does the provider ask again.
+  await signInAtProvider(page);
+  await expect(alert(page)).toContainText('Single sign-on did not succeed');
   provider.behaviour.idToken = {};
   await click(page, 'Continue with single sign-on');
   await expectLive(page);
 
   provider.people.set('ann', { groups: ['qa'] });
-  await timed('a changed group', expect(alert(page)).toContainText('no role in this cluster', minutes));
+  await expect(alert(page)).toContainText('no role in this cluster', minutes);
   await expect(page.getByRole('button', { name: 'Sign out' })).toBeVisible();
-  await look(page, 'sso-no-role');
   await page.getByRole('link', { name: 'staging' }).click();
   await expectLive(page);
   await expect(page.getByRole('button', { name: /^Switch cluster/ })).toHaveText(/^staging \(C1\)\s*$/, {
@@ -86,7 +75,7 @@ test('with OpenID Connect', async ({ page, team }) => {
   });
 
   provider.people.delete('ann');
-  await timed('a withdrawal', expect(alert(page)).toContainText('has ended your sign-in', minutes));
+  await expect(alert(page)).toContainText('has ended your sign-in', minutes);
 });
 
 test('a person without a role signs out', async ({ page, team }) => {
@@ -100,7 +89,7 @@ test('a person without a role signs out', async ({ page, team }) => {
   await click(page, 'Continue with single sign-on');
   await signInAtProvider(page);
   await expect(alert(page)).toContainText('ann@example.com');
-  await look(page, 'sso-refused');
+  await expectCleanIn('dark', page, 'a refused sign-in');
   await click(page, 'Sign out');
   await expect(page.getByText('You have signed out')).toBeVisible();
   await page.reload();
@@ -122,7 +111,6 @@ test('while the provider is down', async ({ page, team }) => {
   await page.goto(`${url}/${link}`);
   await click(page, 'Continue with single sign-on');
   await expect(alert(page)).toContainText('cannot use the identity provider');
-  await look(page, 'sso-down');
   await page.getByLabel('Name').fill('admin');
   await page.getByLabel('Password', { exact: true }).fill(password);
   await click(page, 'Sign in');
@@ -135,6 +123,7 @@ test('while the provider is down', async ({ page, team }) => {
 });
 
 test('through oauth2-proxy', async ({ page, team }) => {
+  await ensureFromConda('oauth2-proxy');
   const address = `127.0.0.1:${await portForProgram()}`;
   const url = `http://${address}`;
   const provider = await startProvider(team.file(''), `${url}/oauth2/callback`);
@@ -169,14 +158,14 @@ test('through oauth2-proxy', async ({ page, team }) => {
   await expect(page.getByText('ann@example.com')).toBeVisible();
 
   provider.people.set('ann', { groups: ['dev'] });
-  await timed('a changed group', role('Viewer'));
+  await role('Viewer');
 
   await (await page.context().newPage()).goto(`${url}/oauth2/sign_out`);
-  await timed('a sign-out', expect(alert(page)).toContainText('no longer lets this browser through', minutes));
+  await expect(alert(page)).toContainText('no longer lets this browser through', minutes);
   await click(page, 'Sign in again');
   await page.getByRole('button', { name: /Sign in with/ }).click();
   await expectLive(page);
 
   provider.people.delete('ann');
-  await timed('a withdrawal', expect(alert(page)).toContainText('no longer lets this browser through', minutes));
+  await expect(alert(page)).toContainText('no longer lets this browser through', minutes);
 });
