@@ -44,7 +44,7 @@ export default defineConfig({
         test: {
           name: 'real',
           include: ['{src,scripts}/**/*.real.test.ts'],
-          exclude: ['**/*.verify.real.test.ts'],
+          exclude: ['**/*.{crashes,verify}.real.test.ts'],
           globalSetup: 'scripts/test/newest-server.ts',
           // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
           maxWorkers: cores + 1,

@@ -1,8 +1,9 @@
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
-import { fullySupported } from './scripts/nats-server/lines.ts';
+import { fullySupported, olderLines } from './scripts/nats-server/lines.ts';
 import { common } from './vitest.config.ts';
 
 const everyServer = 'scripts/test/every-server.ts';
+const mostlyWaiting = { globalSetup: everyServer, isolate: false, maxWorkers: 4, sequence: { groupOrder: 1 } };
 
 /** `npm run verify NAME` runs the project `NAME`, and any that are called `NAME/…`. */
 export const projects = [
@@ -14,24 +15,37 @@ export const projects = [
     env: { CONCLAVE_PLAN_LINE: line },
   })),
 
-  // Long actions while servers or the service are killed.
+  // Actions and monitoring while servers or the service are killed, and while disks are full or damaged.
   {
     name: 'crashes',
-    include: ['src/testing/{handovers,resend,verification}/*.verify.real.test.ts'],
+    include: ['src/**/*.crashes.real.test.ts'],
     globalSetup: [everyServer, 'scripts/test/service.ts'],
+    maxWorkers: 4,
   },
 
-  // The tests on real servers, with their older release lines.
+  // The tests of CI on real servers, with the older release lines that they name.
   {
     name: 'older-servers',
     include: ['{src,scripts}/**/*.real.test.ts'],
-    globalSetup: everyServer,
+    exclude: ['**/*.{crashes,verify}.real.test.ts'],
+    testNamePattern: new RegExp(`\\b(${olderLines.map(RegExp.escape).join('|')})\\b`),
+    ...mostlyWaiting,
+  },
+  // Those that are too slow for CI, on the newest line too.
+  {
+    name: 'older-servers/slow',
+    include: ['{src,scripts}/**/*.verify.real.test.ts'],
+    ...mostlyWaiting,
   },
 
-  // Every property, on new random cases.
+  // Every property, on new random cases. `test.prop` puts its seed into the name.
   {
     name: 'properties',
-    include: ['src/**/*.test.ts'],
+    include: ['src/**/*.test.{ts,tsx}'],
+    exclude: ['**/*.{real,streaming}.test.ts', '**/console*.test.tsx'],
+    testNamePattern: /\(with seed=/,
+    isolate: false,
+    testTimeout: 300_000,
   },
 
   // Real failures raise their findings, and the guides repair them.
@@ -67,7 +81,7 @@ export const projects = [
     include: ['src/**/*.cli.ts'],
     globalSetup: everyServer,
   },
-] satisfies TestProjectInlineConfiguration['test'][];
+] satisfies (TestProjectInlineConfiguration['test'] & { testNamePattern?: RegExp })[];
 
 export default defineConfig({
   test: {

@@ -91,6 +91,8 @@ export const lines: readonly { line: Line; patches: readonly string[]; debian?: 
 
 export const newestLine: Line = '2.15';
 
+export const olderLines = lines.map(({ line }) => line).filter((line) => line !== newestLine);
+
 /** The lines on which Conclave can administer accounts. */
 export const fullySupported = lines.map(({ line }) => line).filter((line) => line !== '2.9');
 

@@ -2,12 +2,8 @@ import { isVerify } from '#scripts/test/suite.ts';
 import { ensureNatsServer } from './ensure.ts';
 import { lines, newestLine, type Line } from './lines.ts';
 
-/**
- * The release lines that a test runs on: the newest, plus the given older ones in `npm run verify`, or all of them with
- * `CONCLAVE_EVERY_LINE`.
- */
+/** The release lines that a test runs on: the newest, plus the given older ones in `npm run verify`. */
 export function testedLines(...older: Line[]): readonly Line[] {
-  if (process.env['CONCLAVE_EVERY_LINE']) return lines.map(({ line }) => line);
   return isVerify ? [newestLine, ...older] : [newestLine];
 }
 

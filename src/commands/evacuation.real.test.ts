@@ -14,8 +14,8 @@ import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts
 import { startWriters } from '#testing/engine/traffic.ts';
 import { createCommands } from './create-commands.ts';
 
-/** Number of streams; `npm run verify evacuation` uses more. */
-const size = Number(process.env['CONCLAVE_EVACUATED_STREAMS'] ?? 12);
+/** Number of streams. */
+const size = 12;
 const hub = domainName('');
 
 /** The response of a server's monitoring port, which is independent of the code under test. */

@@ -110,7 +110,7 @@ describeLines()('%s servers that drop a client over the size of its consumers', 
   });
 });
 
-describeLines('2.10')('an account with many streams, on %s', (line) => {
+describeLines()('an account with many streams, on %s', (line) => {
   it('is not read for the page of an idle stream, which still shows a new message', { timeout: 180_000 }, async () => {
     const cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3'] });
     onTestFinished(() => cluster.dispose());

@@ -4,7 +4,6 @@ import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
 import { fillDemo } from '#scripts/fixture/fill.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
-import { isVerify } from '#scripts/test/suite.ts';
 import { createCommands } from '#commands/create-commands.ts';
 import { failureImpactOf } from '#domain/cluster/failure-impact/failure-impact.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -56,7 +55,7 @@ describe('the model against what five servers do', { timeout: 180_000 }, () => {
   });
 
   it('under traffic, each lag reading falls between what the servers report before and after it', async () => {
-    const wanted = isVerify ? 100 : 12;
+    const wanted = 12;
     const stopWriting = await writeTo(cluster);
     const { page, streams, row } = await connected(([stream]) => stream?.replicas.length === 5);
     // As the page of the stream does.

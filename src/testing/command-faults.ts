@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { isVerify } from '#scripts/test/suite.ts';
 import type { Command, Outcome } from '#domain/actions/commands/command.ts';
 import type { CommandFactory } from '#engine/deps.ts';
 import type { TransportError } from '#transport/transport.ts';
@@ -52,15 +51,9 @@ export async function outcomeOf(
   return outcome.value;
 }
 
-/**
- * Checks that, under any fault, no action is sent twice or wrongly reported as done. Actions share the code that sends,
- * so only the first meets every fault, and the others one of each category. `npm run verify matrix` tries all on all.
- */
+/** Checks that, under any fault, no action is sent twice or wrongly reported as done. */
 export function describeFaults(createCommands: CommandFactory, cases: Readonly<Record<string, FaultCase>>): void {
-  describe.each(Object.entries(cases))('%s', (name, { command, prepare, apply, interfere }) => {
-    const isThorough = name === Object.keys(cases)[0] || isVerify;
-    const some = <T>(all: readonly T[]): readonly T[] => (isThorough ? all : all.slice(0, 1));
-
+  describe.each(Object.entries(cases))('%s', (_, { command, prepare, apply, interfere }) => {
     async function prepared() {
       const session = await commandSession(createCommands);
       await prepare(session);
@@ -81,21 +74,21 @@ export function describeFaults(createCommands: CommandFactory, cases: Readonly<R
       expect(session.changes).toHaveLength(1);
     });
 
-    it.each(some(unsent))('with the link gone ($code) is not sent, and says so', async (error) => {
+    it.each(unsent)('with the link gone ($code) is not sent, and says so', async (error) => {
       const session = await prepared();
       session.answerWith(failing(error));
       expect(await outcomeOf(session, command)).toEqual({ kind: 'aborted', reason: 'linkNotLive' });
       expect(session.changes).toHaveLength(1);
     });
 
-    it.each(some(refused))('that nobody takes ($code) has failed', async (error) => {
+    it.each(refused)('that nobody takes ($code) has failed', async (error) => {
       const session = await prepared();
       session.answerWith(failing(error));
       expect(await outcomeOf(session, command)).toMatchObject({ kind: 'failed', description: error.code });
       expect(session.changes).toHaveLength(1);
     });
 
-    it.each(some(unknown))(
+    it.each(unknown)(
       'of which nothing is known ($code) is looked for: found when done, never sent again',
       async (error) => {
         const done = await prepared();
@@ -108,7 +101,7 @@ export function describeFaults(createCommands: CommandFactory, cases: Readonly<R
       },
     );
 
-    it.each(some([{}, { success: false }, [], 'words']))(
+    it.each([{}, { success: false }, [], 'words'])(
       'with an answer that says nothing (%j) is looked for',
       async (json) => {
         const session = await prepared();

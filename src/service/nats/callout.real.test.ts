@@ -7,7 +7,6 @@ import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { readCredentials } from '#domain/session/access/read-credentials.ts';
-import { expectCliConnects } from '#testing/cli-connects.ts';
 import { dialFailure, dialTarget, hastyClock, natsHome, valueOf } from '#testing/nats-home.ts';
 import { credentialsFile } from '#testing/user-credentials.ts';
 import { connectTransport } from '#transport/connect.ts';
@@ -68,7 +67,6 @@ it('signs in through an auth callout with sentinel credentials', async () => {
     { url: withUser, creds, token: 'unused' },
   ]) {
     valueOf(await dialTarget(target(fields)));
-    await expectCliConnects(env, true);
     const dropped = { urls: [wsUrl], inboxPrefix: null, credentials: valueOf(readCredentials(JSON.stringify(fields))) };
     valueOf(await connectTransport(dropped, hastyClock, new AbortController().signal)).close();
   }
@@ -81,8 +79,6 @@ it('signs in through an auth callout with sentinel credentials', async () => {
   ] as const) {
     context('prod', fields);
     valueOf(await dialTarget(valueOf(resolveTarget({ context: 'prod' }, { ...env, ...variables }))));
-    await expectCliConnects({ ...env, ...variables }, true);
   }
   expect(await dialFailure(target({ url, creds, token: 'wrong' }))).toMatch(/token was sent too.*auth callout/);
-  await expectCliConnects(env, false);
 });

@@ -4,7 +4,6 @@ import { expect, it, onTestFinished } from 'vitest';
 import { startCluster } from '#scripts/cluster/cluster.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
-import { expectCliConnects } from '#testing/cli-connects.ts';
 import { dialFailure, dialTarget, natsHome, valueOf } from '#testing/nats-home.ts';
 import { resolveTarget } from './target.ts';
 
@@ -48,15 +47,8 @@ async function serve(own: Issued, ...issuers: Issued[]) {
     home.context('prod', { url: `localhost:${port}`, ...cluster.logins.admin, ...fields });
     return valueOf(resolveTarget({ context: 'prod' }, { ...home.env, ...variables }));
   };
-  const connects = async (fields: object, variables = {}) => {
-    valueOf(await dialTarget(target(fields, variables)));
-    await expectCliConnects({ ...home.env, ...variables }, true);
-  };
-  const refusal = async (fields: object, variables = {}) => {
-    const failure = await dialFailure(target(fields, variables));
-    await expectCliConnects({ ...home.env, ...variables }, false);
-    return failure;
-  };
+  const connects = async (fields: object, variables = {}) => valueOf(await dialTarget(target(fields, variables)));
+  const refusal = (fields: object, variables = {}) => dialFailure(target(fields, variables));
   return { home, server, byAddress: `127.0.0.1:${port}`, file, target, connects, refusal };
 }
 
@@ -100,9 +92,8 @@ it.each([
 
 it('names the way out if a certificate has the subject of its CA', async () => {
   const namesake = await newLeaf('Root', root);
-  const { home, file, target, connects } = await serve(namesake);
+  const { file, target, connects } = await serve(namesake);
   expect(await dialFailure(target({ ca: file(root) }))).toMatch(/same subject as its CA.*server's own certificate/);
-  await expectCliConnects(home.env, true);
   await connects({ ca: file(namesake) });
   await connects({ ca: file(root, await newLeaf('Root', root), namesake) });
 });

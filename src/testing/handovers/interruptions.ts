@@ -1,7 +1,8 @@
 /** Interrupts a conversion at a chosen step, and lets it go on. */
 import { expect } from 'vitest';
+import { waitFor } from '#scripts/cluster/wait.ts';
 import type { Line } from '#scripts/nats-server/lines.ts';
-import type { HandoverChoices } from '#domain/handovers/handover.ts';
+import type { Handover, HandoverChoices } from '#domain/handovers/handover.ts';
 import { connectNatsJs } from '#testing/resend/applications.ts';
 import { keyOf } from './conversion.ts';
 import { startLab, type HandoverLab } from './lab.ts';
@@ -50,4 +51,13 @@ export async function killServiceAt(
   await meanwhile?.();
   await lab.startAgain();
   return { plan, saved: saved!, hasEnded: saved === undefined };
+}
+
+export async function untilLastStep(lab: HandoverLab, { id, steps }: Handover): Promise<void> {
+  const isThere = () => {
+    const { step, state, trouble } = lab.find(id)!;
+    expect(step, `${state}, with the trouble ${JSON.stringify(trouble)}`).toBe(steps.length - 1);
+    return true;
+  };
+  await waitFor(isThere, { what: 'the last step', timeoutMs: 120_000 });
 }

@@ -21,12 +21,9 @@ beforeAll(async () => {
   await run('go', ['install', `github.com/nats-io/nsc/v2@v${nscVersion}`], { env });
 }, 600_000);
 
-describe.each([
-  ['2.10', 1],
-  ['2.10', 3],
-  [newestLine, 1],
-  [newestLine, 3],
-] as const)('on %s with %i servers', (line, count) => {
+const count = 3;
+
+describe.each(['2.10', newestLine] as const)('on three servers of %s', (line) => {
   it.each(reloadCases)('a reload is enough for $name', (one) => expectReloadIsEnough(line, count, one));
 
   it.each([

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { olderLines } from '#scripts/nats-server/lines.ts';
 import { newestLine, type Line } from '#scripts/nats-server/lines.ts';
 import { isVerify } from '#scripts/test/suite.ts';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '#testing/asset-config/cluster.ts';
@@ -59,7 +60,7 @@ function isStricter({ rule, fields }: ConsumerProblem, line: Line): boolean {
   return !isAtLeast(line, 2, 14) && rule === 'fieldChanged' && fields.join() === 'memoryStorage';
 }
 
-describeLines('2.11')('consumer validation agrees with nats-server %s', (line) => {
+describeLines(...olderLines)('consumer validation agrees with nats-server %s', (line) => {
   const known = parseVersion(`${line}.0`);
   const isKnown = (config: ConsumerConfig | null) => unsupportedFields(consumerFields, config, known).length === 0;
   // Fields that a release line does not know are dropped or rejected by name. See the round-trip test.

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { olderLines } from '#scripts/nats-server/lines.ts';
 import { startConfigTestbed, type ConfigTestbed } from '#testing/asset-config/cluster.ts';
 import { consumerSamples, moreConsumerSamples } from '#testing/asset-config/consumer-samples.ts';
 import { testbedLimits } from '#testing/asset-config/stream-world.ts';
@@ -17,7 +18,7 @@ import { consumerRequest, readConsumerConfig } from './wire.ts';
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: ConsumerConfig) => readDrafts(consumerFields, draftsOf(consumerFields, config)).config;
 
-describeLines('2.10')('a consumer configuration round-trips through nats-server %s', (line) => {
+describeLines(...olderLines)('a consumer configuration round-trips through nats-server %s', (line) => {
   let world: ConfigTestbed;
   const known = parseVersion(`${line}.0`);
   const home = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { olderLines } from '#scripts/nats-server/lines.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { isVerify } from '#scripts/test/suite.ts';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '#testing/asset-config/cluster.ts';
@@ -44,7 +45,7 @@ const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
     'the meta leader takes it; who is to hold the stream refuses it, on a busy machine now and then too late',
 };
 
-describeLines('2.14')('stream validation agrees with nats-server %s', (line) => {
+describeLines(...olderLines)('stream validation agrees with nats-server %s', (line) => {
   const known = parseVersion(`${line}.0`);
   const isKnown = (config: StreamConfig | null) => unsupportedFields(streamFields, config, known).length === 0;
   // Fields that a release line does not know are dropped or rejected by name. See the round-trip test.

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { olderLines } from '#scripts/nats-server/lines.ts';
 import { startConfigTestbed, type ConfigTestbed } from '#testing/asset-config/cluster.ts';
 import { moreStreamSamples, streamSamples } from '#testing/asset-config/stream-samples.ts';
 import { testbedStreams } from '#testing/asset-config/stream-world.ts';
@@ -15,7 +16,7 @@ import { readStreamConfig, streamRequest } from './wire.ts';
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: StreamConfig) => readDrafts(streamFields, draftsOf(streamFields, config)).config;
 
-describeLines('2.12')('a stream configuration round-trips through nats-server %s', (line) => {
+describeLines(...olderLines)('a stream configuration round-trips through nats-server %s', (line) => {
   let world: ConfigTestbed;
   const first = parseVersion(`${line}.0`);
   let known = first;

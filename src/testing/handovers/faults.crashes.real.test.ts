@@ -8,7 +8,7 @@ import { Launcher } from '#testing/findings/launcher.ts';
 import { buildGoWorker } from '#testing/resend/applications.ts';
 import { temporaryFolder } from '#testing/state-folder.ts';
 import { Conversion, type ConversionCase } from './conversion.ts';
-import { killServiceAt, resumed, startWatchedLab, three } from './interruptions.ts';
+import { killServiceAt, resumed, startWatchedLab, three, untilLastStep } from './interruptions.ts';
 import { startLab, type HandoverLab } from './lab.ts';
 import { useSmallDisks } from './small-disks.ts';
 import { ask, readAll } from './traffic.ts';
@@ -22,10 +22,11 @@ const ways = {
   },
 } as const satisfies Record<string, { one: ConversionCase; steps: unknown }>;
 
-const atEachStep = (...chosen: readonly (keyof typeof ways)[]) =>
-  chosen.flatMap((way) =>
-    ways[way].steps.map(({ name }, step) => ({ way, name, step, one: ways[way].one as ConversionCase })),
-  );
+const atEachStep = (way: keyof typeof ways) =>
+  ways[way].steps.map(({ name }, step) => ({ way, name, step, one: ways[way].one as ConversionCase }));
+
+/** Of two snapshots, only the steps from the deletion of the original to the second switch are new. */
+const kills = [...atEachStep('a mirror'), ...atEachStep('a snapshot'), ...atEachStep('two snapshots').slice(5, 10)];
 
 beforeAll(buildGoWorker, 600_000);
 
@@ -36,13 +37,12 @@ describe('under traffic', { timeout: 300_000 }, () => {
   });
   afterAll(() => lab.dispose());
 
-  it.for(atEachStep('a mirror', 'a snapshot', 'two snapshots'))(
+  it.for(kills)(
     'by $way, it goes on after the service is killed at step $step, $name',
     async ({ step, one }, { skip }) => {
       const conversion = await new Conversion(lab, one).prepare();
       const { plan, saved, hasEnded } = await killServiceAt(lab, step, conversion);
       skip(hasEnded, 'The handover had ended before the kill.');
-      console.log(`Killed at step ${saved.step}, for step ${step}.`);
       await conversion.judge(await resumed(lab, saved.id), plan);
     },
   );
@@ -159,10 +159,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     const { home } = lab.clusters;
     const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
     const { plan, saved } = await killServiceAt(lab, 2, conversion, () => home.kill('n2'));
-    await waitFor(() => lab.saved()[0]!.steps[lab.saved()[0]!.step]?.name === 'keep', {
-      what: 'the last step',
-      timeoutMs: 120_000,
-    });
+    await untilLastStep(lab, saved);
     await home.start('n2');
     const ended = await resumed(lab, saved.id);
     const onRestarted = async () => JSON.stringify(await home.monitor('n2', '/jsz?streams=true&config=true'));
@@ -171,22 +168,13 @@ describe('under traffic', { timeout: 300_000 }, () => {
     await conversion.judge(ended, plan, true);
   });
 
-  const leaders = [
-    ...[1, 3, 4, 5, 8, 10].map((step) => ({ way: 'a mirror' as const, step })),
-    ...[1, 2, 3, 5].map((step) => ({ way: 'a snapshot' as const, step })),
-  ];
-  it.for(leaders)('by $way, it goes on after a leader is killed at step $step', async ({ way, step }) => {
+  // The judge of plans kills servers during the conversions within an account.
+  it.for([2, 3])('to another account, it goes on after the leader is killed at step %i', async (step) => {
     const { home } = lab.clusters;
-    const conversion = await new Conversion(
-      lab,
-      way === 'a mirror' ? { from: { storage: 'memory' }, to: { storage: 'file' } } : ways[way].one,
-    ).prepare();
+    const conversion = await new Conversion(lab, ways['a snapshot'].one).prepare();
     const client = await conversion.traffic.connect(conversion.old);
-    const leaderOf = async (name: string) =>
-      ((await ask(client, `STREAM.INFO.${name}`))['cluster'] as { leader?: string } | undefined)?.leader;
-    const first = await leaderOf(conversion.name);
+    const { leader } = (await ask(client, `STREAM.INFO.${conversion.name}`))['cluster'] as { leader: string };
     const killed = lab.atStep(step, async () => {
-      const leader = (step > 3 ? await leaderOf(`${conversion.name}_CONVERTING`) : undefined) ?? first!;
       await home.kill(leader);
       await home.waitForMetaLeader();
       await home.start(leader);
@@ -219,7 +207,6 @@ it.for([
     // Until it has recognised a restarted cluster, the service does not write to its audit log.
     const { id, plan } = await waitFor(() => lab.start(conversion.choices), { what: 'the start', timeoutMs: 90_000 });
     const stopped = await lab.rest(id, 240_000);
-    console.log(`With a full disk: ${JSON.stringify(stopped.trouble)}`);
     expect(stopped).toMatchObject({ state: 'stopped', step: 0 });
     await enlarge();
     await lab.control(id, then);

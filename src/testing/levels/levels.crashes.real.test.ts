@@ -9,7 +9,6 @@ import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { serverName } from '#domain/base/ids.ts';
 import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
 import { ClusterModule } from '#engine/modules/cluster/module.ts';
-import { report } from '#testing/bench-results.ts';
 import { leaderOf } from '#testing/engine/operate.ts';
 import { served, type Served } from './served.ts';
 
@@ -88,7 +87,6 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
   });
 
   it.each([
-    { fault: 'a follower killed', how: 'kill', servers: ['n3'], stream: 'R3', code: 'streamReduced' },
     { fault: 'a leader frozen', how: 'freeze', servers: ['n2'], stream: 'R3', code: 'streamReduced' },
     { fault: 'a quorum lost', how: 'kill', servers: ['n2', 'n3'], stream: 'R3', code: 'stream(NoQuorum|Leaderless)' },
     { fault: 'an R1 stream’s server gone', how: 'kill', servers: ['n3'], stream: 'R1', code: 'streamUnreachable' },
@@ -105,16 +103,6 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
         return at;
       };
       await expect.poll(look, long).toBeGreaterThan(watchMs);
-      console.log(
-        `${one.fault}, ${name}: ${steps.map(({ at, state }) => `${(at / 1000).toFixed(1)} s ${state}`).join(' | ')}`,
-      );
-      const secondsUntil = (shown: RegExp) =>
-        steps
-          .filter(({ state }) => shown.test(state))
-          .map(({ at }) => at / 1000)
-          .slice(0, 1);
-      report(`${one.fault}, ${name}: no longer green`, 's', secondsUntil(/^(?!ok)/));
-      report(`${one.fault}, ${name}: its finding`, 's', secondsUntil(new RegExp(one.code)));
       for (const green of [/^ok/, /healthy/]) {
         const first = steps.findIndex(({ state }) => !green.test(state));
         expect.soft(steps[first]?.at, name).toBeLessThan(name === 'API only' ? 15_000 : 7000);

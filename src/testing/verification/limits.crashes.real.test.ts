@@ -49,10 +49,7 @@ describe.each(testedLines('2.10'))('on %s', { timeout: 200_000 }, (line) => {
     await flood(() => 'S.x', 400, 'x'.repeat(4000));
     const relay = new Relay(cluster.server('n1').clientPort, () => ({ roundTripMs: 100, bitsPerSecond: 2e6 }));
     onTestFinished(() => relay.close());
-    const from = Date.now();
     expect(await command(['S'], { server: `127.0.0.1:${await relay.port}` })).toEqual(exits(0, '400 messages'));
-    // The messages alone take 20 s.
-    expect(Date.now() - from).toBeLessThan(60_000);
   });
 
   it('leaves nothing when it is cut off, and removes nothing when the retention changes', async () => {

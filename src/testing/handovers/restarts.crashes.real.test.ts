@@ -1,12 +1,11 @@
 /** A server that is down or restarts during a conversion can be reported as current, although its replica lacks messages. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { request } from '#scripts/cluster/request.ts';
-import { waitFor } from '#scripts/cluster/wait.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { ReplicaLab } from '#testing/findings/replica-lab.ts';
 import { buildGoWorker } from '#testing/resend/applications.ts';
 import { Conversion, keyOf } from './conversion.ts';
-import { killServiceAt, resumed, startWatchedLab } from './interruptions.ts';
+import { killServiceAt, resumed, startWatchedLab, untilLastStep } from './interruptions.ts';
 import type { HandoverLab } from './lab.ts';
 import { ask, readAll } from './traffic.ts';
 
@@ -39,8 +38,7 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
     const config = { durable_name: 'idle', ack_policy: 'explicit' };
     await ask(client, `CONSUMER.CREATE.${name}.idle`, { stream_name: name, config });
     const { plan, saved } = await killServiceAt(lab, 2, conversion, () => home.kill('n2'));
-    const isAtLastStep = () => lab.find(saved.id)?.step === saved.steps.length - 1;
-    await waitFor(isAtLastStep, { what: 'the last step', timeoutMs: 120_000 });
+    await untilLastStep(lab, saved);
     expect(await ask(client, `STREAM.INFO.${next.stream}`)).toHaveProperty('config.retention', 'limits');
     await home.start('n2');
     const ended = await resumed(lab, saved.id);

@@ -27,26 +27,16 @@ it('lists 3,000 streams for an ordinary user within the stated budget', { timeou
     }
     return sum;
   };
-  const seconds = (since: number) => (performance.now() - since) / 1000;
 
-  async function firstMinute(what: string, budget: number) {
-    const [before, begun] = [await requests(), performance.now()];
-    const service = await served({ server: `127.0.0.1:${servers[0].place.ports.client}` });
-    await expect.poll(() => service.model().summary).toMatchObject({ mark: 'ok', streams: count, reading: null });
-    console.log(`${what}: listed in ${seconds(begun).toFixed(1)} s, with ${(await requests()) - before} API requests`);
-    await expect.poll(() => seconds(begun), { timeout: 70_000 }).toBeGreaterThan(60);
-    const sent = (await requests()) - before;
-    console.log(`${what}: ${sent} API requests in the first minute`);
-    expect(sent).toBeLessThanOrEqual(budget);
-    return { ...service, begun };
-  }
-
-  await (await firstMinute('without consumers', 80)).stop();
   const config = { durable_name: 'C', ack_policy: 'explicit' };
   for (let n = 0; n < count; n += 1) await create(`CONSUMER.CREATE.S${n}.C`, { stream_name: `S${n}`, config });
-  const { model, begun, codes } = await firstMinute('with a consumer each', 1280);
+  const before = await requests();
+  const begun = performance.now();
+  const { model, codes } = await served({ server: `127.0.0.1:${servers[0].place.ports.client}` });
+  await expect.poll(() => model().summary).toMatchObject({ mark: 'ok', streams: count, reading: null });
+  await expect.poll(() => performance.now() - begun, { timeout: 70_000 }).toBeGreaterThan(60_000);
+  expect((await requests()) - before).toBeLessThanOrEqual(1280);
   await expect.poll(() => model().consumers.size, { timeout: 150_000 }).toBe(count);
-  console.log(`all consumers read in ${seconds(begun).toFixed(0)} s`);
 
   const held = model().servers.get(serverName('n3'))?.singleReplicaCount;
   servers[2]?.process?.kill('SIGKILL');

@@ -77,7 +77,6 @@ it.for(['2.15', '2.12'] as const)(
     for (let n = 0; n < 20; n += 1) await jetstream(hubClient).publish('orders.none', `plain-${n}`);
 
     const recovered = await run({ kind: 'comeBack', stream: mirror, until: 'recover' });
-    console.log(`${line}: ${JSON.stringify(recovered.ended.tally)}`);
     expect(recovered.ended.tally.recovered).toBeGreaterThanOrEqual(300);
     expect(recovered.ended.tally.inBoth).toBeGreaterThan(20);
     await expect.poll(twoOrigins, { timeout: 60_000 }).toBeUndefined();
@@ -88,8 +87,7 @@ it.for(['2.15', '2.12'] as const)(
     await expect
       .poll(async () => (await lab.plan(failback)).figures, { timeout: 60_000 })
       .toMatchObject({ stranded: { most: 0 } });
-    const back = await run(failback);
-    console.log(`${line}: the failback refused publishers for ${Math.round(back.ended.tally.pauses[0]!)} ms`);
+    await run(failback);
     await inHub.stopWorkers();
     await inHub.startWorkers(homes.east);
     expect((await run({ kind: 'comeBack', stream: origin, until: 'mirror' })).ended.tally.recovered).toBe(0);
@@ -105,7 +103,6 @@ it.for(['2.15', '2.12'] as const)(
     await expect.poll(() => inHub.unprocessed).toEqual([]);
     const { processed } = inHub;
     expect(inEast.unprocessed.filter((body) => !processed.has(body))).toEqual([]);
-    console.log(`${line}: all ${stored.length} messages are there once`);
   },
 );
 

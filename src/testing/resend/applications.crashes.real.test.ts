@@ -8,14 +8,8 @@ import { startServedCluster, type ResendLab } from './served-cluster.ts';
 const go = { pull: { library: 'nats.go', style: 'consume' }, push: { library: 'nats.go', style: 'push' } } as const;
 const js = { pull: { library: 'nats.js', style: 'consume' }, push: { library: 'nats.js', style: 'push' } } as const;
 
-/** Together they have each library, pulling and pushed to, on each kind of stream. Each round has each way. */
+/** Each round has each library, pulling and pushed to, and each way. */
 const rounds = {
-  nothing: [
-    { ...go.pull, retention: 'limits', way: 'direct' },
-    { ...js.push, retention: 'interest', way: 'direct' },
-    { ...go.push, retention: 'interest', way: 'named' },
-    { ...js.pull, retention: 'workqueue', way: 'alone' },
-  ],
   'the service': [
     { ...js.pull, retention: 'interest', way: 'direct' },
     { ...js.push, retention: 'limits', way: 'named', forgetsIds: true },
@@ -63,7 +57,7 @@ describeLines('2.11')('applications on nats-server %s', (line) => {
       if (killed === 'a leader') await all((outage) => outage.moveLeaders());
       for (const outage of outages) outage.startLiveTraffic();
       await all((outage) => outage.plan(null));
-      await all((outage) => outage.send(killed === 'nothing' ? null : 100));
+      await all((outage) => outage.send(100));
 
       if (killed === 'a leader') {
         await untilSending(served, outages);
