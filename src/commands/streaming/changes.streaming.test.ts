@@ -44,7 +44,7 @@ async function restart(old: StreamingServers, meanwhile: (store: string) => void
 
 const publish = (old: StreamingServers, word: string, count: number) => publishMany(old, 'events', count, () => word);
 
-describeLines('2.10')('what changes during a move to nats-server %s', (line) => {
+describeLines()('what changes during a move to nats-server %s', (line) => {
   let cluster: Cluster;
   const { api, open, closePages, asApplication, delivered, streamInfo } = moving(
     () => cluster,

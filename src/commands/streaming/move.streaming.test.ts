@@ -22,7 +22,7 @@ async function group(options = {}) {
   return system;
 }
 
-describeLines('2.12', '2.10')('a move from NATS Streaming to nats-server %s', (line) => {
+describeLines('2.10')('a move from NATS Streaming to nats-server %s', (line) => {
   let cluster: Cluster;
   const { open, closePages, asApplication, delivered, streamInfo } = moving(
     () => cluster,

@@ -68,7 +68,7 @@ async function expectSwitched(move: Awaited<ReturnType<typeof open>>) {
   expect(sequences.sort((a, b) => a - b)).toEqual([2, 30, ...range(59, 60)]);
 }
 
-describeLines('2.10')('a move to nats-server %s', (line) => {
+describeLines()('a move to nats-server %s', (line) => {
   it.each<Restrictions>([
     { account: 'max_ack_pending: 3' },
     { account: 'max_consumers: 2, max_streams: 1, max_mem: 0' },

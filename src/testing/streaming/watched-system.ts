@@ -62,14 +62,10 @@ export function watchSystem(label: string, signIn: StreamingSignIn) {
     );
   }
 
-  /** Waits for a summary. With `after`, prints how long that took. */
-  async function shows(summary: string | RegExp, after?: string): Promise<StreamingSystem> {
-    const begun = performance.now();
+  /** Waits for a summary. */
+  function shows(summary: string | RegExp): Promise<StreamingSystem> {
     const matches = (text: string) => (typeof summary === 'string' ? text === summary : summary.test(text));
-    const system = await until(String(summary), (one) => matches(summaryOf(one)));
-    const seconds = ((performance.now() - begun) / 1000).toFixed(1);
-    if (after !== undefined) process.stdout.write(`${label}, ${after}: ${seconds} s until "${summaryOf(system)}"\n`);
-    return system;
+    return until(String(summary), (one) => matches(summaryOf(one)));
   }
 
   async function source() {

@@ -27,7 +27,7 @@ describe.each([
     const both = await watch.shows(new RegExp(`^served: ${east} active.*${west} active`));
     expect(both.partitions).toEqual(expected(true));
     for (const { name } of system.servers.toReversed()) if (name.startsWith('west')) await system.kill(name);
-    const one = await watch.shows(new RegExp(`^served: ${east} active.*${west} gone`), 'partition killed');
+    const one = await watch.shows(new RegExp(`^served: ${east} active.*${west} gone`));
     expect(one.partitions).toEqual(expected(false));
     expect(watch.shown.join('\n')).not.toContain('twoActive');
   });
@@ -103,9 +103,9 @@ describe('channels', () => {
       channels: { length: 1030 },
     });
     await server.freeze('stan-1');
-    await watch.shows('activeFrozen: stan-1 frozen', 'frozen');
+    await watch.shows('activeFrozen: stan-1 frozen');
     await server.kill('stan-1');
-    await watch.shows('noServers: stan-1 gone', 'killed');
+    await watch.shows('noServers: stan-1 gone');
   });
 });
 
@@ -126,8 +126,8 @@ describeLines()('a group on external %s servers', (line) => {
       `external, ${has ? 'all sources' : 'no monitoring ports'}`,
       has ? signIn : { ...signIn, monitors: [] },
     );
-    const reaches = async (state: string, roles: readonly string[], after?: string) => {
-      await watch.shows(new RegExp(`^${state}`), after);
+    const reaches = async (state: string, roles: readonly string[]) => {
+      await watch.shows(new RegExp(`^${state}`));
       await watch.until(
         roles.join(),
         ({ members }) =>
@@ -140,14 +140,14 @@ describeLines()('a group on external %s servers', (line) => {
     await reaches('served', ['active', 'standby', 'standby']);
     const active = await group.waitForActive();
     await group.freeze(active);
-    await reaches('activeFrozen', ['frozen', 'standby', 'standby'], 'active frozen');
+    await reaches('activeFrozen', ['frozen', 'standby', 'standby']);
     await group.kill(active);
     await group.waitForActive();
-    await reaches('served', ['active', 'gone', 'standby'], 'killed and taken over');
+    await reaches('served', ['active', 'gone', 'standby']);
     await group.start(active);
     await reaches('served', ['active', 'standby', 'standby']);
     await Promise.all(group.servers.map(({ name }) => group.kill(name)));
-    await reaches('noServers', ['gone', 'gone', 'gone'], 'all killed');
+    await reaches('noServers', ['gone', 'gone', 'gone']);
     expect(watch.shown.filter((summary) => /twoActive|,.*,.*,/.test(summary))).toEqual([]);
   });
 
