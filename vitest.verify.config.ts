@@ -70,8 +70,9 @@ export const projects = [
   // NATS Streaming and the move to JetStream.
   {
     name: 'streaming',
-    include: ['{src,scripts}/**/*.streaming.test.ts'],
+    include: ['src/**/*.streaming.test.ts'],
     globalSetup: everyServer,
+    maxWorkers: 4,
     testTimeout: 120_000,
   },
 
@@ -80,6 +81,7 @@ export const projects = [
     name: 'nats-cli',
     include: ['src/**/*.cli.ts'],
     globalSetup: everyServer,
+    maxWorkers: 4,
   },
 ] satisfies (TestProjectInlineConfiguration['test'] & { testNamePattern?: RegExp })[];
 

@@ -31,7 +31,7 @@ export const projects = [
   folder('streaming', 2),
 
   // The pages and commands beside the nats CLI.
-  folder('nats-cli', 2),
+  folder('nats-cli', 5),
 ] satisfies Project[];
 
 export default defineConfig({ ...base, testDir: '.', grepInvert: [], workers: 5, timeout: 1_200_000, projects });

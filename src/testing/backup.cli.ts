@@ -30,8 +30,7 @@ describeLines('2.10')('backups on %s', (line) => {
   beforeAll(async () => {
     cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3'] });
     await cluster.waitUntilHealthy();
-    const url = `nats://127.0.0.1:${cluster.servers[0]!.clientPort}`;
-    cli = new NatsCli(process.env['NATS_CLI']!, { url, ...cluster.logins.app });
+    cli = new NatsCli(cluster);
     await api('STREAM.CREATE.SHELF', { name: 'SHELF', subjects: ['SHELF.>'], num_replicas: 3 });
     await publish('SHELF', 20);
     const { page } = await connected((rows) => rows.some(({ name }) => name === 'SHELF'));

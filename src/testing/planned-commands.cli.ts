@@ -6,18 +6,18 @@ import type { Command } from '#domain/actions/commands/command.ts';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import { startConfigTestbed, type ConfigTestbed } from './asset-config/cluster.ts';
 import { hostileNames } from './asset-config/hostile-texts.ts';
-import { cliFor, type NatsCli } from './asset-config/nats-cli.ts';
+import { NatsCli } from './asset-config/nats-cli.ts';
 import { natsCliCommand } from './cli-commands.ts';
 
 const domain = domainName('');
 
-describeLines('2.10')('planned commands in the words of the tool on %s', (line) => {
+describeLines()('planned commands in the words of the tool on %s', (line) => {
   let world: ConfigTestbed;
   let cli: NatsCli;
 
   beforeAll(async () => {
     world = await startConfigTestbed(line);
-    cli = cliFor(world);
+    cli = new NatsCli(world.cluster);
   });
   afterAll(async () => {
     cli.dispose();

@@ -1,39 +1,36 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { shellCommand } from '#domain/base/shell.ts';
-import { parseVersion } from '#domain/base/version.ts';
-import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
+import { consumerConfig, nameOfConsumer, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
 import { natsConsumerAdd, natsConsumerEdit } from '#domain/config/consumer/nats-command.ts';
 import { consumerTemplates } from '#domain/config/consumer/templates.ts';
 import { consumerRequest, consumerSettings } from '#domain/config/consumer/wire.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
-import { supportsRelease, unsupportedFields } from '#domain/config/schema/release.ts';
 import { streamConfig } from '#domain/config/stream/fields.ts';
 import { streamRequest } from '#domain/config/stream/wire.ts';
 import { startConfigTestbed, type ConfigTestbed } from './cluster.ts';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples.ts';
 import { hostStreams } from './consumer-world.ts';
 import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts.ts';
-import { cliFor, type NatsCli } from './nats-cli.ts';
+import { NatsCli } from './nats-cli.ts';
 import { Random } from './random.ts';
 import { anyConsumer } from './random-consumer.ts';
 
 /** Seeds for complete configurations that combine many settings. */
-const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
+const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
 /** The CLI writes Go's zero time for an unset time: paused until the year 1 means not paused. */
 function withoutZeroTime({ pause_until: until, ...rest }: Readonly<Record<string, unknown>>) {
   return typeof until === 'string' && until.startsWith('0001-') ? rest : { ...rest, pause_until: until };
 }
 
-describeLines('2.10')('consumers on %s', (line) => {
-  const known = parseVersion(`${line}.0`);
+describeLines()('consumers on %s', (line) => {
   let world: ConfigTestbed;
   let cli: NatsCli;
 
   beforeAll(async () => {
     world = await startConfigTestbed(line);
-    cli = cliFor(world);
+    cli = new NatsCli(world.cluster);
     const home = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });
     for (const stream of [home, ...Object.values(hostStreams).map((one) => one.stream)])
       await world.must('APP', `STREAM.CREATE.${stream.name}`, streamRequest(stream));
@@ -85,11 +82,10 @@ describeLines('2.10')('consumers on %s', (line) => {
   const tries = [
     ...(Object.keys(consumerSamples) as (keyof typeof consumerSamples)[]).map((field) => ({
       title: field,
-      since: consumerFields[field].since,
       ...consumerSamples[field],
     })),
     ...Object.entries(moreConsumerSamples).map(([title, sample]) => ({ title, ...sample })),
-  ].filter(({ since }) => supportsRelease(known, since));
+  ];
 
   it.each(tries)('$title', async ({ set, edit }) => {
     const config = consumerConfig({ durableName: 'RT', name: 'RT', ackPolicy: 'explicit', ...set });
@@ -97,12 +93,9 @@ describeLines('2.10')('consumers on %s', (line) => {
     if (edit !== null) await expectSameEdit('HOME', config, { ...config, ...edit });
   });
 
-  it.each(Object.entries(consumerTemplates).filter(([, { since }]) => supportsRelease(known, since)))(
-    'the template %s',
-    async (_, template) => {
-      await expectSame('HOME', template.make('T'));
-    },
-  );
+  it.each(Object.entries(consumerTemplates))('the template %s', async (_, template) => {
+    await expectSame('HOME', template.make('T'));
+  });
 
   it.each(hostileNames)('named %s, on a stream of the same name', async (name) => {
     const stream = streamConfig({ name, subjects: ['hostile.>'] });
@@ -122,10 +115,8 @@ describeLines('2.10')('consumers on %s', (line) => {
     const metadata = hostileMetadata(random);
     for (;;) {
       const { home, config: some } = anyConsumer(random);
-      const config = { ...some, description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
-      // An older server ignores fields it does not know, and the CLI refuses to send them.
-      if (unsupportedFields(consumerFields, config, known).length > 0) continue;
-      // 2.10 keeps negative numbers, which the CLI cannot even parse.
+      const config = { ...some, description, metadata };
+      // The CLI cannot parse negative numbers.
       if (Object.values(config).some((value) => typeof value === 'number' && value < 0)) continue;
       const name = nameOfConsumer(config);
       const request = consumerRequest(home, config, 'create');

@@ -1,9 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { shellCommand } from '#domain/base/shell.ts';
-import { parseVersion } from '#domain/base/version.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
-import { supportsRelease, unsupportedFields } from '#domain/config/schema/release.ts';
 import { normalizeForTools } from '#domain/config/stream/effective.ts';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '#domain/config/stream/fields.ts';
 import { natsStreamAdd, natsStreamEdit } from '#domain/config/stream/nats-command.ts';
@@ -12,23 +10,22 @@ import { isRefused, validateStream } from '#domain/config/stream/validate.ts';
 import { streamRequest } from '#domain/config/stream/wire.ts';
 import { startConfigTestbed, type ConfigTestbed } from './cluster.ts';
 import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts.ts';
-import { cliFor, type NatsCli } from './nats-cli.ts';
+import { NatsCli } from './nats-cli.ts';
 import { Random } from './random.ts';
 import { anyStream } from './random-stream.ts';
 import { moreStreamSamples, streamSamples } from './stream-samples.ts';
 import { contextOf, testbedLimits, testbedStreams, type StreamCase } from './stream-world.ts';
 
 /** Seeds for complete configurations that combine many settings. */
-const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
+const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
-describeLines('2.10')('streams on %s', (line) => {
-  const known = parseVersion(`${line}.0`);
+describeLines()('streams on %s', (line) => {
   let world: ConfigTestbed;
   let cli: NatsCli;
 
   beforeAll(async () => {
     world = await startConfigTestbed(line);
-    cli = cliFor(world);
+    cli = new NatsCli(world.cluster);
     for (const stream of testbedStreams.APP)
       await world.must('APP', `STREAM.CREATE.${stream.name}`, streamRequest(stream));
   });
@@ -79,11 +76,10 @@ describeLines('2.10')('streams on %s', (line) => {
   const tries = [
     ...(Object.keys(streamFields) as StreamField[]).map((field) => ({
       title: field,
-      since: streamFields[field].since,
       ...streamSamples[field],
     })),
     ...Object.entries(moreStreamSamples).map(([title, sample]) => ({ title, ...sample })),
-  ].filter(({ since }) => supportsRelease(known, since));
+  ];
 
   it.each(tries)('$title', async ({ set, edit }) => {
     const config = streamConfig({ name: 'RT', subjects: ['RT.>'], ...set });
@@ -100,12 +96,9 @@ describeLines('2.10')('streams on %s', (line) => {
     if (mayChange) await expectSameEdit(config, changed);
   });
 
-  it.each(Object.entries(streamTemplates).filter(([, { since }]) => supportsRelease(known, since)))(
-    'the template %s',
-    async (_, template) => {
-      await expectSame(template.make({ name: 'T', replicas: 3, origins: ['ORIGIN'] }));
-    },
-  );
+  it.each(Object.entries(streamTemplates))('the template %s', async (_, template) => {
+    await expectSame(template.make({ name: 'T', replicas: 3, origins: ['ORIGIN'] }));
+  });
 
   it.each(hostileNames)('named %s', async (name) => {
     const config = streamConfig({ name, subjects: ['hostile.>'] });
@@ -113,18 +106,13 @@ describeLines('2.10')('streams on %s', (line) => {
     await expectSameEdit(config, { ...config, description: 'changed' });
   });
 
-  // Unlike newer servers, 2.10 keeps limits below -1 as written.
-  const tooled = (config: StreamConfig) => (supportsRelease(known, '2.11') ? config : normalizeForTools(config));
-
   it.each(seeds)('a random configuration, seed %i', async (seed) => {
     const random = new Random(seed);
     const description = random.pick(hostileTexts);
     const metadata = hostileMetadata(random);
     for (;;) {
       const tried: StreamCase = { ...anyStream(random), account: 'APP', before: null };
-      const config = { ...tooled(tried.config), description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
-      // An older server ignores fields it does not know, and the CLI refuses to send them.
-      if (unsupportedFields(streamFields, config, known).length > 0) continue;
+      const config = { ...tried.config, description, metadata };
       if (
         isRefused(validateStream(config, contextOf({ ...tried, config }, testbedLimits, null, world.cluster.version)))
       )

@@ -11,7 +11,7 @@ import { consumerSettings } from './wire.ts';
 
 /*
  * `nats consumer add` in natscli 0.4.0 (cli/consumer_command.go). If options cannot express the configuration, it is
- * passed as a file on standard input. `npm run verify exports` tests all of this on real servers.
+ * passed as a file on standard input. `npm run verify nats-cli` tests all of this on real servers.
  */
 
 /** The options for one field; `null` if no option can express the value. */

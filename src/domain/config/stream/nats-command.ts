@@ -14,7 +14,7 @@ import { streamRequest } from './wire.ts';
 
 /*
  * `nats stream add` in natscli 0.4.0 (cli/stream_command.go). If options cannot express the configuration, it is passed
- * as a file on standard input. `npm run verify exports` tests all of this on real servers.
+ * as a file on standard input. `npm run verify nats-cli` tests all of this on real servers.
  */
 
 /** The options for one field; `null` if no option can express the value. */

@@ -13,7 +13,7 @@ import { afterServices, clientUrl, startService } from '#e2e/support/service.ts'
 import { openSocket } from '#e2e/support/service-client.ts';
 import { expect, test } from '#e2e/support/test.ts';
 import { startTraceWorld, subscribers, type TraceWorld } from '#e2e/support/trace-world.ts';
-import { natsAs } from '#e2e/checks/parity/cli.ts';
+import { natsAs } from './parity/cli.ts';
 import { startOldLeaf } from './old-leaf.ts';
 import { drawnSteps, printedSteps } from './trace-steps.ts';
 
@@ -45,7 +45,6 @@ async function expectAsPrinted(page: Page, subject: string) {
   const entry = await page.getByTestId('trace-stop').first().getAttribute('data-server');
   const nats = await natsAs(world.cluster, 'app', world.cluster.server(entry!));
   const drawn = await drawnSteps(page);
-  console.log(`${subject}, ${drawn.length} steps:\n  ${drawn.join('\n  ')}`);
   expect(drawn).toEqual(printedSteps(await nats.lines('trace', subject)));
   return page.getByTestId('trace-step').evaluateAll((steps) => steps.map(({ dataset }) => dataset['kind']));
 }

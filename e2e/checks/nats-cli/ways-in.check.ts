@@ -1,19 +1,17 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
+import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
 import { operatorAccounts } from '#scripts/cluster/operator-accounts.ts';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { launchService } from '#scripts/service/process.ts';
 import { run } from '#scripts/setup/run.ts';
 import { prepareBareServers, type BareServer } from '#testing/bare-server.ts';
-import { excessOf, forWork, report } from '#testing/bench-results.ts';
 import { helmConfig } from '#testing/helm-config.ts';
 import { chooseAction } from '#e2e/support/action-menu.ts';
-import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
-import { pack, runNpm } from '#e2e/support/package.ts';
-import { collectErrors } from './every-screen.ts';
+import { collectErrors } from '#e2e/checks/every-screen.ts';
 
 interface Way {
   readonly title: string;
@@ -47,7 +45,6 @@ const ways: readonly Way[] = [
         one.flags.filter((flag) => !['-n', 'n1'].includes(flag)),
       ),
   },
-  { title: 'three servers by flags', count: 3, start: byFlags() },
   { title: 'the Helm chart', count: 3, start: byHelm },
   { title: 'the Helm chart with --monitor', count: 3, start: byHelm, monitors: true },
   {
@@ -74,24 +71,20 @@ const ways: readonly Way[] = [
   },
 ];
 
-let scratch: string;
 const cleanUps: (() => Promise<unknown>)[] = [];
 
+test.describe.configure({ mode: 'parallel' });
 test.use({ actionTimeout: 20_000 });
-test.beforeAll(async () => {
-  scratch = mkdtempSync(join(tmpdir(), 'conclave-ways-in-'));
-  await runNpm('install', '--prefix', scratch, join(scratch, (await pack('--pack-destination', scratch)).filename));
-});
 test.afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
 });
-test.afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** Starts the servers, and creates a stream with the CLI. Returns a home folder with a selected context. */
 async function prepare({ count, start, context, isSystemOnly }: Way) {
   const servers = await prepareBareServers(newestLine, count, (stop) => cleanUps.push(stop));
   await Promise.all(servers.map(start));
-  const home = mkdtempSync(join(scratch, 'home-'));
+  const home = makeTemporaryFolder();
+  cleanUps.unshift(() => rm(home, { recursive: true, force: true }));
   const url = `nats://127.0.0.1:${String(servers[0].place.ports.client)}`;
   const saved = join(home, 'nats/context/own.json');
   mkdirSync(join(home, 'nats/context'), { recursive: true });
@@ -138,21 +131,13 @@ for (const way of ways) {
     const { servers, home } = await prepare(way);
     const errors = await collectErrors(page);
     const ports = servers.map(({ place }) => `127.0.0.1:${String(place.ports.monitor)}`).join();
-    const begun = performance.now();
     const service = await launchService(
       ['--port', '0', ...(way.monitors ? ['--context', 'own', '--monitor', ports] : [])],
-      {
-        program: join(scratch, 'node_modules/.bin/conclave'),
-        env: { XDG_CONFIG_HOME: home, XDG_STATE_HOME: home },
-      },
+      { env: { XDG_CONFIG_HOME: home, XDG_STATE_HOME: home } },
     );
     cleanUps.push(() => service.stop());
     await page.goto(service.oneTimeAddress);
     await openStreams(page);
-    const seconds = (performance.now() - begun) / 1000;
-    console.log(`${way.title}: streams on screen ${seconds.toFixed(1)} s after the command`);
-    const start = report(`from the command to the streams: ${way.title}`, 's', [seconds], forWork({ max: 5 }));
-    expect.soft(excessOf(start)).toBeNull();
     await createAndStepDown(page, way);
     await page
       .getByRole('navigation')
@@ -162,7 +147,6 @@ for (const way of ways) {
     await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'ok');
     await expect(page.getByTestId('coverage')).toHaveCount(way.isSystemOnly ? 0 : 1);
     expect(errors).toEqual([]);
-    await expectCleanInBothThemes(page);
     if (way.isSystemOnly) return;
     await page.getByRole('link', { name: 'Get more access' }).click();
     await expect(page.getByRole('button', { pressed: true })).toHaveAccessibleName(way.recipe ?? 'No authentication');

@@ -138,8 +138,4 @@ test('the report has what nats audit finds or says why not, and no secret, name 
   await page.goto(pathToFileURL(test.info().outputPath('report.html')).href);
   await expect(page.locator('script, img, a')).toHaveCount(0);
   for (const text of [markup, "<script>alert('acme')</script>"]) await expect(page.locator('body')).toContainText(text);
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: test.info().outputPath(`file-${colorScheme}.png`), fullPage: true });
-  }
 });

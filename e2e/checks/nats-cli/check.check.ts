@@ -7,7 +7,7 @@ import { runConclave } from '#scripts/service/process.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
 import { afterServices, clientUrl, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type Cluster } from '#e2e/support/world.ts';
-import { serveForScripts } from './scripted-service.ts';
+import { serveForScripts } from '#e2e/checks/automation/scripted-service.ts';
 
 interface Fault {
   readonly cause: (cluster: Cluster) => Promise<unknown>;
@@ -70,6 +70,7 @@ const faults: Readonly<Record<string, Fault>> = {
   },
 };
 
+test.describe.configure({ mode: 'parallel' });
 test.afterEach(() => stopServices());
 
 for (const [name, { cause, cli, finding, codes }] of Object.entries(faults)) {
@@ -87,11 +88,9 @@ for (const [name, { cause, cli, finding, codes }] of Object.entries(faults)) {
     await expect.poll(ofService, { timeout: 400_000, intervals: [5000] }).toContain(finding ?? 'OK');
     const context = test.info().outputPath('context.json');
     writeFileSync(context, JSON.stringify({ url, ...cluster.logins.admin }));
-    const begun = Date.now();
     const look = await runConclave(['check', '--context', context]);
-    const took = Date.now() - begun;
     const [service, theirs] = await Promise.all([conclave('check'), natsCheck(cluster, url, cli)]);
-    console.log(`nats: ${theirs.output}\n--service: ${service.output}\n--context, ${took} ms: ${look.stdout}`);
+    console.log(`nats: ${theirs.output}\n--service: ${service.output}\n--context: ${look.stdout}`);
 
     expect({ cli: theirs.code, service: service.code, look: look.code }).toEqual(codes);
     expect(look.stdout).toContain(finding ?? 'Not judged');
