@@ -4,7 +4,7 @@ import { test } from './support/test.ts';
 import { healthy, notLive, notResponding, watchWall } from './support/wall-watch.ts';
 import { startWorld } from './support/world.ts';
 
-// The short form of `npm run verify wall`.
+// The short form of `checks/outages/wall.check.ts`.
 test(
   'a wall shows a killed server, and a killed service',
   pageOnly('it starts a service', '@quick'),

@@ -16,7 +16,7 @@ export const projects = [
   folder('other-browsers', 1),
 
   // What the pages, walls and scripts say and do while servers, disks and links fail.
-  folder('outages', 4),
+  { ...folder('outages', 5), fullyParallel: true },
 
   // A service, a console and a wall under traffic: no false alarm, and no growing memory.
   folder('soak', 1),

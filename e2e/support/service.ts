@@ -20,6 +20,7 @@ export interface TestServiceOptions {
   readonly wallCode?: string;
   /** Further arguments. */
   readonly args?: readonly string[];
+  readonly env?: Record<string, string>;
 }
 
 /** The built program with a new state folder. It is stopped when the test ends. */

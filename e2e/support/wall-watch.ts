@@ -33,11 +33,8 @@ export interface WallWatch {
   keepsSaying(words: RegExp, seconds: number): Promise<void>;
 }
 
-/** Call before the wall is opened. `onStep` is told how long each step took, and what the wall then said. */
-export async function watchWall(
-  page: Page,
-  onStep?: (name: string, seconds: number, said: string) => void,
-): Promise<WallWatch> {
+/** Call before the wall is opened. */
+export async function watchWall(page: Page): Promise<WallWatch> {
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   await page.addInitScript(reportGreenWhileNotLive);
@@ -50,12 +47,9 @@ export async function watchWall(
       }
     },
     async step(name, act, words, timeout = 60_000) {
-      const began = Date.now();
       await act();
-      let said = '';
-      const read = async () => (said = await page.evaluate(readWall).catch(() => 'loading'));
+      const read = () => page.evaluate(readWall).catch(() => 'loading');
       await expect.poll(read, { message: name, timeout, intervals: [100] }).toMatch(words);
-      onStep?.(name, (Date.now() - began) / 1000, said);
       expect(errors).toEqual([]);
     },
   };

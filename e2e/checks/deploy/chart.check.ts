@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { ensureFromConda } from '#scripts/setup/conda.ts';
 import { readCommandLine } from '#service/command-line.ts';
 import { outputOf, portForProgram, startProgram } from '#e2e/support/programs.ts';
 import { stopServices } from '#e2e/support/service.ts';
@@ -56,6 +57,7 @@ const standInDefinition = {
   },
 };
 
+test.beforeAll(() => ensureFromConda('helm', 'kubectl', 'kube-apiserver', 'etcd'));
 test.afterEach(stopServices);
 
 function file(name: string, content: string): string {

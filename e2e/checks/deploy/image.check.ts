@@ -1,16 +1,16 @@
 /** The image beside real servers, with what Compose and the chart give it. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, test, type Page } from '@playwright/test';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
+import { ensureFromConda } from '#scripts/setup/conda.ts';
 import { outputOf } from '#e2e/support/programs.ts';
 import { stopServices } from '#e2e/support/service.ts';
 import { password } from '#e2e/support/team.ts';
-import { look } from '#e2e/checks/questions/look.ts';
 import { renderPod } from './chart.ts';
 import { startHosts, type ContainerOrder } from './containers.ts';
-import { buildImage, type BuiltImage } from './image.ts';
+import { buildImage, ensureContainerTools, type BuiltImage } from './image.ts';
 
 type Hosts = Awaited<ReturnType<typeof startHosts>>;
 interface ComposeService {
@@ -32,6 +32,8 @@ let programs: Record<string, string>;
 
 test.beforeAll(async () => {
   folder = mkdtempSync(`${tmpdir()}/conclave-image-`);
+  await ensureContainerTools();
+  await ensureFromConda('helm', 'docker-compose');
   image = await buildImage(folder);
   programs = { '/usr/bin/nats-server': (await ensureNatsServer({ line: newestLine })).path };
 });
@@ -93,7 +95,6 @@ test('as in the Compose file', async ({ page }) => {
   await signIn(hosts, page, order);
   await expect(responding(page)).toHaveCount(3, patient);
   await expect.poll(conclave.output, patient).toContain('Signed in to the account $G.');
-  await look(page, 'compose');
   expect((await fetch(`${url}/api/v1/verdict`)).status).toBe(403);
   expect(await conclave.exec('node', '-p', 'process.getuid()')).toBe('1000');
   await expect(conclave.exec('sh', '-c', ': > /tmp/file')).rejects.toThrow('Read-only file system');
@@ -115,7 +116,6 @@ test("as in the chart, beside the NATS chart's defaults", async ({ page }) => {
   await serve(hosts, order);
   await signIn(hosts, page, order);
   await expect(page.getByTestId('service-screen')).toContainText('JetStream', patient);
-  await look(page, 'chart-defaults');
   await plain.stop();
   await startPod(hosts, 0, false, { jetstream: { store_dir: '/data' } });
   await expect(responding(page)).toHaveCount(1, patient);
@@ -143,13 +143,11 @@ for (const user of ['', 'sys'])
     await page.getByLabel('How the servers are run').selectOption('kubernetes');
     await page.getByLabel('serverNamePrefix').fill('bus-');
     await expect(page.getByText(/^kubectl describe pod nats-\d/).first()).toBeVisible();
-    await look(page, `chart-frozen${user}`);
 
     await Promise.all(servers.map((server) => server.stop('KILL')));
     await expect.poll(conclave.output, patient).toContain('"code":"clusterUnreachable"');
     await conclave.stop();
     for (const line of conclave.output().trim().split('\n')) expect(JSON.parse(line)).toHaveProperty('time');
-    writeFileSync(test.info().outputPath('log'), conclave.output());
 
     // Such a pod is not ready, so only the headless Service lists it.
     await startPod(hosts, 2, true, accounts);
@@ -159,5 +157,4 @@ for (const user of ['', 'sys'])
     await expect(responding(page)).toHaveCount(1, patient);
     await expect(page.getByTestId('answered')).toContainText('1/3 responding');
     await expect(page.getByRole('main')).toContainText('No server reports the names of the others');
-    await look(page, `chart-no-quorum${user}`);
   });

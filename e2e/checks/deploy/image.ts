@@ -1,12 +1,18 @@
 import { cpSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { onPath } from '#scripts/setup/programs.ts';
+import { install, mayInstall, onPath } from '#scripts/setup/programs.ts';
 import { systemCas } from '#service/nats/system-cas.ts';
 import { outputOf } from '#e2e/support/programs.ts';
 
 export interface BuiltImage {
   readonly rootfs: string;
   readonly config: { readonly Env: readonly string[]; readonly Entrypoint: readonly string[]; readonly User: string };
+}
+
+export async function ensureContainerTools(): Promise<void> {
+  const isMissing = () => ['buildah', 'runc', 'ip'].some((name) => onPath([name]) === undefined);
+  if (isMissing() && mayInstall()) await install(['buildah', 'runc', 'iproute2']);
+  if (isMissing() || process.getuid?.() !== 0) throw new Error('Run it as root on Linux, with buildah, runc and ip.');
 }
 
 /** Builds the Dockerfile without a daemon. This machine's Node and shell stand in for the base image, so nothing is pulled. */

@@ -7,7 +7,7 @@ import { runConclave } from '#scripts/service/process.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
 import { afterServices, clientUrl, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type Cluster } from '#e2e/support/world.ts';
-import { serveForScripts } from '#e2e/checks/automation/scripted-service.ts';
+import { serveForScripts } from '#e2e/support/scripted-service.ts';
 
 interface Fault {
   readonly cause: (cluster: Cluster) => Promise<unknown>;

@@ -11,7 +11,7 @@ import { run } from '#scripts/setup/run.ts';
 import { prepareBareServers, type BareServer } from '#testing/bare-server.ts';
 import { helmConfig } from '#testing/helm-config.ts';
 import { chooseAction } from '#e2e/support/action-menu.ts';
-import { collectErrors } from '#e2e/checks/every-screen.ts';
+import { collectErrors } from '#e2e/support/every-screen.ts';
 
 interface Way {
   readonly title: string;
