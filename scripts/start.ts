@@ -3,7 +3,7 @@
  * modes: as a page that connects by itself, and through the service. `npm run dev` does the same with hot reload.
  */
 import { randomBytes } from 'node:crypto';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { startCluster, type Cluster } from './cluster/cluster.ts';
 import { choosePort, isFree } from './cluster/ports.ts';
 import { readState, stateFile } from './cluster/state.ts';
@@ -75,8 +75,9 @@ async function startDemo(options: StartOptions) {
   pages.setConfig(demoConfig);
 
   const allowedOrigins = [pages.url, pages.url.replace('127.0.0.1', 'localhost')];
-  const open = () =>
-    startCluster({
+  const open = () => {
+    if (topology === 'one' || topology === 'super') markAsShop(data);
+    return startCluster({
       binary: binary.path,
       ...(topology === 'realistic' ? realisticOptions() : { topology, accounts: limitedAccounts(binary.version) }),
       dir: data,
@@ -84,19 +85,12 @@ async function startDemo(options: StartOptions) {
       allowedOrigins,
       ports: preferred,
     });
-  const hasShop = topology === 'one' || topology === 'super';
-  const shopMark = `${data}/shop`;
-  const isEarlierData = hasShop && existsSync(stateFile(data)) && !existsSync(shopMark);
+  };
   cluster = await step('servers', open, (started) => describeServers(started.servers));
   atEnd(() => cluster.dispose());
   pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
 
-  const fill = () => {
-    if (hasShop) writeFileSync(shopMark, '');
-    return scenarioStep(cluster, options);
-  };
-  const inTheWay = isEarlierData ? await earlierDataStep(cluster, serviceData) : [];
-  if (inTheWay.length === 0) scenario = await fill();
+  scenario = await scenarioStep(cluster, options);
   atEnd(() => scenario?.stop());
   const startStreaming = async () => {
     if (streamingServer === undefined) return [];
@@ -124,7 +118,7 @@ async function startDemo(options: StartOptions) {
     cluster = await open();
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
     removed.clear();
-    scenario = await fill();
+    scenario = await scenarioStep(cluster, options);
     await startStreaming();
     return `all servers were recreated; sign in again on the demo's page\n${await startService()}`;
   };
@@ -148,20 +142,15 @@ function discard(folder: string) {
   rmSync(folder, { recursive: true, force: true });
 }
 
-async function earlierDataStep(cluster: Cluster, serviceData: string) {
-  const { adoptEarlierData, forgetEarlierLosses } = await import('./demo/shop/earlier-data.ts');
-  forgetEarlierLosses(`${serviceData}/state`);
-  const adopted = await step(
-    'data of an earlier demo',
-    () => adoptEarlierData(cluster),
-    ({ inTheWay }) =>
-      inTheWay.length === 0
-        ? 'its streams stay beside those of the shop; --fresh discards them'
-        : `the shop stays closed, because it needs a name or a subject of ${inTheWay.join(', ')}; delete that, or use --fresh`,
-  );
-  if (adopted.removed.length > 0)
-    console.log(`Messages that waited for that demo's consumers were removed: ${adopted.removed.join(', ')}.`);
-  return adopted.inTheWay;
+/** Throws for the data of a demo without the shop, whose streams have some of the shop's names and subjects. */
+function markAsShop(data: string) {
+  const mark = `${data}/shop`;
+  if (existsSync(stateFile(data)) && !existsSync(mark))
+    throw new Error(
+      `${data} holds the data of an older demo: copy what you need, then start with --fresh to discard it`,
+    );
+  mkdirSync(data, { recursive: true, mode: 0o700 });
+  writeFileSync(mark, '');
 }
 
 function streamingServerStep() {

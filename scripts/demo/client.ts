@@ -9,8 +9,8 @@ import { within } from '#scripts/cluster/wait.ts';
 import { ClientPortSocket } from './client-port.ts';
 
 /**
- * Node 20 has no built-in WebSocket. Compression is off because `ws` inflates one frame at a time on another thread and
- * falls ever further behind on a busy machine.
+ * Compression is off, because frames are inflated one at a time on another thread, and a client falls ever further behind
+ * on a busy machine. Node's own WebSocket cannot turn it off.
  */
 const transport = ({ hasWebSocket, clientTls }: Cluster) => ({
   wsFactory: (url: string) =>

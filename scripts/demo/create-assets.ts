@@ -141,14 +141,8 @@ async function create(
  * that asset's leader instead, and right after a start there may be none, so the request is dropped without an error.
  * @param request `STREAM.NAMES` or `CONSUMER.NAMES.<stream>`
  */
-export async function names(
-  connection: NatsConnection,
-  request: string,
-  filter: { subject?: string } = {},
-): Promise<Set<string>> {
-  const message = await askUntilAnswered(request, () =>
-    connection.request(`$JS.API.${request}`, JSON.stringify(filter), { timeout }),
-  );
+export async function names(connection: NatsConnection, request: string): Promise<Set<string>> {
+  const message = await askUntilAnswered(request, () => connection.request(`$JS.API.${request}`, '', { timeout }));
   const reply = message.json() as any;
   return new Set(reply.streams ?? reply.consumers ?? []);
 }

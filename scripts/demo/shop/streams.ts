@@ -13,7 +13,7 @@ const pull = (name: string, description: string, rest?: Record<string, unknown>)
   ...rest,
 });
 
-export const orderSubjects = ['orders.placed.*', 'orders.paid.*', 'orders.shipped.*'];
+const orderSubjects = ['orders.placed.*', 'orders.paid.*', 'orders.shipped.*'];
 
 const ofOrders: DemoStream[] = [
   {
