@@ -4,17 +4,17 @@ import { startHost, type Tokens } from '#examples/embed/server.ts';
 import { serviceTokens } from '#examples/embed/service-tokens.ts';
 import { startCluster, type Cluster, type ClusterOptions } from './cluster/cluster.ts';
 import { choosePort } from './cluster/ports.ts';
-import { actOn, takeDemo } from './demo/control.ts';
+import { actOn, takeDemo, type Perform } from './demo/control.ts';
 import { embedOptions, embedUsage } from './demo/options.ts';
 import { atEnd, limitedAccounts, runDemo, scenarioStep, setUp, step } from './demo/run-demo.ts';
 import { describeServers } from './demo/servers.ts';
 import { accountUsersOf } from './demo/users.ts';
+import type { NatsServer } from './nats-server/ensure.ts';
 import { serveCluster } from './service/for-cluster.ts';
 import { runConclave } from './service/process.ts';
 import { demoBuild, ensureBuild, serviceBuild } from './setup/build.ts';
 
-export type Binary = Awaited<ReturnType<typeof setUp>>;
-export interface Way {
+interface Way {
   cluster: Cluster;
   conclave: string;
   account: string;
@@ -42,7 +42,7 @@ const ada = {
 };
 
 await runDemo(embedOptions, embedUsage, async (options) => {
-  let perform: Parameters<typeof takeDemo>[0] = () => Promise.reject(new Error('the example is still starting'));
+  let perform: Perform = () => Promise.reject(new Error('the example is still starting'));
   atEnd((await takeDemo((command) => perform(command))).release);
   const binary = await setUp();
 
@@ -61,8 +61,7 @@ await runDemo(embedOptions, embedUsage, async (options) => {
   console.log(`Host page: ${host.address}`);
 });
 
-/** @param embed the setting */
-async function withService(binary: Binary, embed: object): Promise<Way> {
+async function withService(binary: NatsServer, embed: object): Promise<Way> {
   const cluster = await busyCluster({ binary: binary.path, accounts: limitedAccounts(binary.version) });
   const folder = `${cluster.dir}/service`;
   mkdirSync(folder, { mode: 0o700 });
@@ -88,8 +87,7 @@ async function withService(binary: Binary, embed: object): Promise<Way> {
   return { cluster, conclave: service.url, account: 'ORDERS', tokens };
 }
 
-/** @param embed the setting */
-async function withJwts(binary: Binary, embed: object): Promise<Way> {
+async function withJwts(binary: NatsServer, embed: object): Promise<Way> {
   const [{ servePages }, { operatorAccounts }, { natsJwts }] = await Promise.all([
     import('./serve/page-server.ts'),
     import('./cluster/operator-accounts.ts'),

@@ -9,7 +9,7 @@ import { choosePort, isFree } from './cluster/ports.ts';
 import { readState, stateFile } from './cluster/state.ts';
 import { describeAddresses } from './demo/addresses.ts';
 import { demoConfig } from './demo/config.ts';
-import { actOn, takeDemo } from './demo/control.ts';
+import { actOn, takeDemo, type Perform } from './demo/control.ts';
 import { describeFaults, switchFault } from './demo/faults/faults.ts';
 import { startOptions, startUsage, type StartOptions } from './demo/options.ts';
 import { offeredCommand, panelState } from './demo/panel.ts';
@@ -34,7 +34,7 @@ await runDemo(startOptions, startUsage, startDemo);
 
 async function startDemo(options: StartOptions) {
   const { topology } = options;
-  let perform: Parameters<typeof takeDemo>[0] = () => Promise.reject(new Error('the demo is still starting'));
+  let perform: Perform = () => Promise.reject(new Error('the demo is still starting'));
   const { folder, release, inTurn } = await takeDemo((command) => perform(command));
   atEnd(release);
   const data = `${folder}/${dataFolders[topology]}`;
@@ -56,7 +56,7 @@ async function startDemo(options: StartOptions) {
   let streaming: DemoStreaming | undefined;
   let scenario: Scenario | undefined;
   const faults = () => scenario?.faults ?? {};
-  const removed: Set<string> = new Set();
+  const removed = new Set<string>();
   const state = () => panelState(cluster.servers, faults(), removed);
   const panel = async (asked: unknown) => {
     if (asked === undefined) return state();

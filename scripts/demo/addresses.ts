@@ -4,7 +4,7 @@
  * @param address of the demo's page
  * @param service the service's addresses, or why there are none
  */
-export function describeAddresses(address: string, service: string) {
+export function describeAddresses(address: string, service: string): string {
   const rule = '='.repeat(78);
   const aside = service.startsWith('Wall: ')
     ? ['For later: the same cluster through the Conclave service, without the Demo button.']

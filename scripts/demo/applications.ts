@@ -3,7 +3,7 @@
  * errors, because the demo's servers are killed on purpose.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { headers, type NatsConnection, type Msg, type JsMsg, type Consumer } from 'nats.ws';
+import { headers, type NatsConnection, type Msg, type JsMsg, type Consumer, type PubAck } from 'nats.ws';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import type { ServerInfo } from '#scripts/cluster/server.ts';
 import { connectAs } from './client.ts';
@@ -11,17 +11,17 @@ import { due, swells, tickMs } from './pace.ts';
 import type { Account, Watching } from './tables.ts';
 import { Watcher } from './watcher.ts';
 
-/** `rate`: runs per second. */
 export interface Job {
+  /** Runs per second. */
   rate: number;
   run: (connection: NatsConnection) => Promise<unknown>;
 }
-export interface Service {
+interface Service {
   subject: string;
   respond: (request: Msg) => void;
 }
 /** How many messages a worker pulls, and how long it rests afterwards. */
-export interface Pace {
+interface Pace {
   batch: number;
   pauseMs: number;
 }
@@ -30,10 +30,7 @@ export interface Pace {
 export interface Worker {
   stream: string;
   consumer: string;
-  /**
-   * If it throws, the
-   *   message is delivered again. Otherwise it is acknowledged.
-   */
+  /** If it throws, the message is delivered again. Otherwise it is acknowledged. */
   handle?: (message: JsMsg, connection: NatsConnection) => unknown;
   pace?: () => Pace;
 }
@@ -117,7 +114,7 @@ export function publishJson(
   subject: string,
   body: object,
   fields: Readonly<Record<string, string>> = {},
-) {
+): Promise<PubAck> {
   const all = headers();
   for (const [name, value] of Object.entries({ 'Content-Type': 'application/json', ...fields })) all.set(name, value);
   return connection.jetstream({ timeout: 2_000 }).publish(subject, JSON.stringify(body), { headers: all });

@@ -1,7 +1,7 @@
 import { waitFor } from '#scripts/cluster/wait.ts';
 
 /** What the client library throws. */
-export interface Refusal {
+interface Refusal {
   api_error?: { code?: number; err_code?: number };
   code?: string;
 }
@@ -19,7 +19,7 @@ const unavailable = 503;
  * response reveals when. A stream may also confirm its creation shortly before the meta leader knows about it (seen on
  * 2.10).
  */
-export function mayPass(error: unknown) {
+export function mayPass(error: unknown): boolean {
   const { api_error: refusal, code } = (error ?? {}) as Refusal;
   if (refusal === undefined) return unanswered.includes(code ?? '');
   return [noSuitablePeers, noStream].includes(refusal.err_code ?? 0) || refusal.code === unavailable;
@@ -29,15 +29,14 @@ export function mayPass(error: unknown) {
  * Retries until there is a response. For idempotent requests only, such as creating something that already exists with
  * the same configuration.
  * @param what description for the error message
- * @param timeoutMs defaults to 60,000
  * @returns rejects immediately on a permanent error
  */
-export async function askUntilAnswered<T>(what: string, ask: () => Promise<T>, timeoutMs: number = 60_000): Promise<T> {
+export async function askUntilAnswered<T>(what: string, ask: () => Promise<T>, timeoutMs = 60_000): Promise<T> {
   const outcome = await waitFor(
     () =>
       ask().then(
         (value) => ({ value }),
-        (error) => {
+        (error: unknown) => {
           if (mayPass(error)) throw error;
           return { error };
         },

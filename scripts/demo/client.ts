@@ -24,8 +24,7 @@ const transport = ({ hasWebSocket, clientTls }: Cluster) => ({
 
 /**
  * Connects to any available server of a cluster as one of its users, and reconnects when that server goes down.
- * @param servers defaults to all except leaf nodes, where a
- *   client would see the streams of the leaf node's domain
+ * @param servers defaults to all except leaf nodes, where a client would see the streams of the leaf node's domain
  * @param name of the application, as the servers report it
  * @param options of the client library
  */

@@ -10,6 +10,14 @@ import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { cacheDirectory } from '#scripts/setup/run.ts';
 import type { Action, Command } from './options.ts';
 
+/** Runs a command, and resolves with what to print. */
+export type Perform = (command: Command) => Promise<string>;
+
+interface Reply {
+  ok: boolean;
+  text: string;
+}
+
 /** The variable keeps a test's demo away from the developer's data. */
 const demoFolders = process.env['CONCLAVE_DEMOS'] ?? `${cacheDirectory}/demo`;
 
@@ -42,20 +50,16 @@ export function knownDemos(): number[] {
  * @param number 1 for the first demo on this machine
  * @returns rejects if that demo is not running
  */
-export function askDemo(
-  number: number,
-  command: Command,
-  folders: string = demoFolders,
-): Promise<{ ok: boolean; text: string }> {
+export function askDemo(number: number, command: Command, folders = demoFolders): Promise<Reply> {
   return new Promise((resolve, reject) => {
     const socket = connect(socketIn(`${folders}/${number}`));
     let answer = '';
     socket.setEncoding('utf8');
     socket.on('error', () => reject(new Error(`demo ${number} does not run; start it with: npm start`)));
-    socket.on('data', (chunk) => (answer += chunk));
+    socket.on('data', (chunk: string) => (answer += chunk));
     socket.on('end', () => {
       if (answer === '') reject(new Error(`demo ${number} exited before it responded`));
-      else resolve(JSON.parse(answer));
+      else resolve(JSON.parse(answer) as Reply);
     });
     socket.end(`${JSON.stringify(command)}\n`);
   });
@@ -78,15 +82,14 @@ function answersAt(path: string): Promise<boolean> {
  * Claims the first folder not used by a running demo, so that several can run side by side, and serves commands there.
  * The socket is the lock: only one process can bind it, and it stops responding when that process exits.
  * @param perform called for one command at a time
- * @returns `inTurn` performs a
- *   command from elsewhere, after those that are waiting
+ * @returns `inTurn` performs a command from elsewhere, after those that are waiting
  */
 export async function takeDemo(
-  perform: (command: Command) => Promise<string>,
-  folders: string = demoFolders,
-): Promise<{ number: number; folder: string; release: () => void; inTurn: typeof perform }> {
+  perform: Perform,
+  folders = demoFolders,
+): Promise<{ number: number; folder: string; release: () => void; inTurn: Perform }> {
   let queue: Promise<unknown> = Promise.resolve();
-  const inTurn: typeof perform = (command) => {
+  const inTurn: Perform = (command) => {
     const done = queue.then(() => perform(command));
     queue = done.catch(() => undefined);
     return done;
@@ -151,12 +154,12 @@ function listens(server: Server, path: string): Promise<boolean> {
   });
 }
 
-function commandServer(perform: (command: Command) => Promise<string>) {
+function commandServer(perform: Perform) {
   return createServer({ allowHalfOpen: true }, (socket) => {
     let text = '';
     socket.setEncoding('utf8');
     socket.on('error', () => socket.destroy());
-    socket.on('data', (chunk) => (text += chunk));
+    socket.on('data', (chunk: string) => (text += chunk));
     socket.on('end', () => {
       if (text === '') return socket.end();
       void answer(text, perform).then((reply) => void socket.end(JSON.stringify(reply)));
@@ -164,9 +167,9 @@ function commandServer(perform: (command: Command) => Promise<string>) {
   });
 }
 
-async function answer(text: string, perform: (command: Command) => Promise<string>) {
+async function answer(text: string, perform: Perform): Promise<Reply> {
   try {
-    return { ok: true, text: await perform(JSON.parse(text)) };
+    return { ok: true, text: await perform(JSON.parse(text) as Command) };
   } catch (error) {
     return { ok: false, text: error instanceof Error ? error.message : String(error) };
   }

@@ -1,11 +1,11 @@
-import type { NatsConnection, JetStreamManager } from 'nats.ws';
+import type { NatsConnection, JetStreamManager, ConsumerConfig } from 'nats.ws';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import type { ServerInfo } from '#scripts/cluster/server.ts';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { askUntilAnswered } from './ask.ts';
 import { connectAs } from './client.ts';
-import type { DemoStream, Assets, Buckets } from './tables.ts';
+import type { Account, DemoStream, Assets, Buckets } from './tables.ts';
 
 /** The resulting totals. */
 export interface Filled {
@@ -86,9 +86,9 @@ const isCopy = ({ config }: DemoStream) => config['mirror'] !== undefined || con
 export async function withAccount<T>(
   cluster: Cluster,
   servers: readonly ServerInfo[],
-  account: (typeof accounts)[number],
+  account: Account,
   run: (connection: NatsConnection, manager: JetStreamManager) => Promise<T>,
-) {
+): Promise<T> {
   const connection = await connectAs(cluster, account, servers);
   try {
     // A healthy server may not have received the other servers' interest in the API yet.
@@ -108,9 +108,9 @@ export async function withAccount<T>(
 async function heardOrigins(connection: NatsConnection, name: string) {
   const hasHeard = async () => {
     const message = await connection.request(`$JS.API.STREAM.INFO.${name}`, '', { timeout });
-    const { mirror, sources = [] } = message.json() as any;
+    const { mirror, sources = [] } = message.json<{ mirror?: { active: number }; sources?: { active: number }[] }>();
     const origins = mirror ? [mirror] : sources;
-    return origins.length > 0 && origins.every(({ active }: { active: number }) => active >= 0);
+    return origins.length > 0 && origins.every(({ active }) => active >= 0);
   };
   await waitFor(hasHeard, { what: `${name} is in contact with its upstreams`, timeoutMs: 60_000 });
 }
@@ -130,7 +130,7 @@ async function create(
   await Promise.all(
     missing.map((consumer) =>
       askUntilAnswered(`${consumer.durable_name} of ${config.name} is created`, () =>
-        manager.consumers.add(config.name, { ...consumer, ...unsupported } as any),
+        manager.consumers.add(config.name, { ...consumer, ...unsupported } as Partial<ConsumerConfig>),
       ),
     ),
   );
@@ -143,7 +143,7 @@ async function create(
  */
 export async function names(connection: NatsConnection, request: string): Promise<Set<string>> {
   const message = await askUntilAnswered(request, () => connection.request(`$JS.API.${request}`, '', { timeout }));
-  const reply = message.json() as any;
+  const reply = message.json<{ streams?: string[] | null; consumers?: string[] | null }>();
   return new Set(reply.streams ?? reply.consumers ?? []);
 }
 

@@ -29,13 +29,10 @@ const edgeSites: Sites = {
     { account: 'app', subject: `sales.${domain}.till`, rate: 1, fields: () => ({ totalCents: between(150, 9000) }) },
   ],
   copiesOf: (domains) => [
-    ...domains.map(
-      (domain) =>
-        ({
-          account: 'app',
-          config: { name: `READINGS_${domain.toUpperCase()}`, mirror: at('READINGS', domain), ...atHub },
-        }) as DemoStream,
-    ),
+    ...domains.map((domain): DemoStream => ({
+      account: 'app',
+      config: { name: `READINGS_${domain.toUpperCase()}`, mirror: at('READINGS', domain), ...atHub },
+    })),
     { account: 'app', config: { name: 'ALL_SALES', sources: domains.map((domain) => at('SALES', domain)), ...atHub } },
   ],
 };

@@ -1,6 +1,5 @@
 /** The arguments of `npm start --`, `npm run example:embed --` and `npm run cluster --`. */
-import util from 'node:util';
-import type { ParseArgsConfig } from 'node:util';
+import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 
 export const startUsage = `npm start -- [--port 4173] [--super | --realistic | --edge] [--legacy] [--fresh] [--quiet-cluster] [--dev]
 
@@ -36,7 +35,7 @@ npm run cluster -- faults | cause slow-worker | mend slow-worker
 With npm start -- --legacy, kill, stop, freeze, thaw and start also take the NATS Streaming servers, such as stan-1.
 "stop apps" and "start apps" do so for their publishers and subscribers.`;
 
-export const actions = [
+const actions = [
   'status',
   'kill',
   'stop',
@@ -140,9 +139,9 @@ export function clusterCommand(words: readonly string[]): { command: Command; de
   return { command: { action, ...(server === undefined ? {} : { server }) }, demo };
 }
 
-function parse<T extends NonNullable<ParseArgsConfig['options']>>(words: readonly string[], usage: string, options: T) {
+function parse<T extends ParseArgsOptionsConfig>(words: readonly string[], usage: string, options: T) {
   try {
-    return util.parseArgs({ args: [...words], options, allowPositionals: usage === clusterUsage });
+    return parseArgs({ args: [...words], options, allowPositionals: usage === clusterUsage });
   } catch (error) {
     // The first sentence states the error; the rest covers a rare case.
     const [sentence = ''] = (error as Error).message.split('. ');
@@ -150,7 +149,7 @@ function parse<T extends NonNullable<ParseArgsConfig['options']>>(words: readonl
   }
 }
 
-function wholeNumber(text: string | undefined = '', least: number, most: number) {
+function wholeNumber(text: string, least: number, most: number) {
   const number = /^\d{1,5}$/.test(text) ? Number(text) : NaN;
   return number >= least && number <= most ? number : undefined;
 }

@@ -4,7 +4,7 @@ export const tickMs = 250;
 const turn = 2 * Math.PI;
 
 /** A period in seconds, and by how much it changes a rate. */
-export type Swell = readonly [period: number, share: number];
+type Swell = readonly [period: number, share: number];
 
 export const swells: Readonly<Record<'orders' | 'app', readonly Swell[]>> = {
   orders: [
@@ -21,7 +21,7 @@ export const swells: Readonly<Record<'orders' | 'app', readonly Swell[]>> = {
 };
 
 /** @param rate messages per second; may be less than one per tick */
-export function due(rate: number, tick: number, waves: readonly Swell[] = []) {
+export function due(rate: number, tick: number, waves: readonly Swell[] = []): number {
   const sentAfter = (ticks: number) => {
     const seconds = (ticks * tickMs) / 1000;
     const ahead = waves.map(([period, share]) => (share * Math.sin((turn * seconds) / period) * period) / turn);

@@ -1,9 +1,16 @@
 /** What the demo's panel is told, and what it may ask for. */
 import type { ServerInfo } from '#scripts/cluster/server.ts';
-import { faultStates, type Faults } from './faults/faults.ts';
+import { faultStates, type Faults, type FaultState } from './faults/faults.ts';
 import { faultNames, type Command } from './options.ts';
 
 export type PanelServer = Pick<ServerInfo, 'name' | 'state' | 'kind'>;
+
+interface PanelState {
+  servers: Pick<ServerInfo, 'name' | 'state'>[];
+  /** The name of the server that can be added. */
+  newServer: string | null;
+  faults: FaultState[];
+}
 
 /** Every server is a process on this machine. */
 const maxServers = 9;
@@ -18,7 +25,11 @@ const offeredWhen = [
 ] as const;
 
 /** @param usedNames of servers that have been removed, which the meta group refuses for a while */
-export function panelState(servers: readonly PanelServer[], faults: Faults, usedNames: ReadonlySet<string>) {
+export function panelState(
+  servers: readonly PanelServer[],
+  faults: Faults,
+  usedNames: ReadonlySet<string>,
+): PanelState {
   return {
     servers: servers.map(({ name, state }) => ({ name, state })),
     newServer: servers.length < maxServers ? nextName(servers, usedNames) : null,
@@ -42,10 +53,7 @@ function nextName(servers: readonly PanelServer[], usedNames: ReadonlySet<string
  * The request only selects from a list that is made here, so nothing that a page sends reaches a process or a path.
  * @returns the command, if the panel offers it now
  */
-export function offeredCommand(
-  { servers, newServer, faults }: ReturnType<typeof panelState>,
-  asked: unknown,
-): Command | undefined {
+export function offeredCommand({ servers, newServer, faults }: PanelState, asked: unknown): Command | undefined {
   const offered: Command[] = [
     ...offeredWhen.flatMap(([action, when]) =>
       servers.filter(({ state }) => state === when).map(({ name }) => ({ action, server: name })),

@@ -1,10 +1,10 @@
-import type { NatsConnection } from 'nats.ws';
+import { RequestStrategy, type NatsConnection } from 'nats.ws';
 
 /**
  * Fetches and acknowledges a consumer's unprocessed messages.
  * @param batch maximum number of messages
- * @returns whether the consumer exists, and the stream sequence of the
- *   last message, or 0 if there was none. May also reject if the consumer is gone
+ * @returns whether the consumer exists, and the stream sequence of the last message, or 0 if there was none.
+ *   May also reject if the consumer is gone
  */
 export async function readBatch(
   connection: NatsConnection,
@@ -14,7 +14,7 @@ export async function readBatch(
 ): Promise<{ answered: boolean; last: number }> {
   const request = new TextEncoder().encode(JSON.stringify({ batch, no_wait: true }));
   const replies = await connection.requestMany(`$JS.API.CONSUMER.MSG.NEXT.${stream}.${consumer}`, request, {
-    strategy: 'count' as any,
+    strategy: RequestStrategy.Count,
     maxMessages: batch,
     maxWait: 500,
     // Messages arrive with their original subject, which the shared request inbox would not match.

@@ -3,6 +3,7 @@
  * whose names differ only in the middle or at the end. The simulated cluster of the page tests has the same names.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import type { ClusterOptions } from '#scripts/cluster/cluster.ts';
 import { newId } from './random.ts';
 import type { DemoStream, Workload } from './tables.ts';
 
@@ -10,7 +11,7 @@ export const realisticName = 'nats-production-eu-central-1';
 export const realisticServers = [0, 1, 2].map((ordinal) => `${realisticName}-${ordinal}`);
 
 /** What `startCluster` needs for it. Every login but the admin's is anonymous, and so in `$G`. */
-export function realisticOptions() {
+export function realisticOptions(): Required<Pick<ClusterOptions, 'clusterName' | 'names' | 'hasZones' | 'accounts'>> {
   const admin = { user: 'admin', password: randomBytes(18).toString('base64url') };
   const nobody = { user: '', password: '' };
   return {
@@ -41,7 +42,7 @@ const stream = (name: string, config: Record<string, unknown> = {}, consumers: s
   consumers: consumers.map((consumer) => ({ durable_name: consumer, ack_policy: 'explicit' })),
 });
 
-export const shardName = (family: string, shard: number) =>
+export const shardName = (family: string, shard: number): string =>
   `PROD_COMMERCE_${family}_EVENTS_V2_SHARD_${String(shard).padStart(2, '0')}`;
 
 export const families = ['ORDER_FULFILLMENT', 'PAYMENT_SETTLEMENT', 'INVENTORY_RESERVATION'];

@@ -1,8 +1,10 @@
 /** What `npm start` and `npm run example:embed` share. Imports no package, because it installs them. */
-import { demoAccounts } from '#scripts/cluster/accounts.ts';
-import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { demoAccounts, type Accounts } from '#scripts/cluster/accounts.ts';
+import type { Cluster } from '#scripts/cluster/cluster.ts';
+import { ensureNatsServer, type NatsServer } from '#scripts/nats-server/ensure.ts';
 import { demoBuild, ensureBuild } from '#scripts/setup/build.ts';
 import { ensureDependencies } from '#scripts/setup/dependencies.ts';
+import type { Scenario, ScenarioOptions } from './scenario.ts';
 
 /** Cleanup steps, run in this order when the demo ends. */
 const undo: (() => unknown)[] = [];
@@ -16,7 +18,7 @@ export async function runDemo<Options>(
   read: (words: readonly string[]) => Options | 'help',
   usage: string,
   start: (options: Options) => Promise<void>,
-) {
+): Promise<void> {
   let options;
   try {
     options = read(process.argv.slice(2));
@@ -24,20 +26,23 @@ export async function runDemo<Options>(
     console.error(messageOf(error));
     process.exit(1);
   }
-  if (options === 'help') return console.log(usage);
+  if (options === 'help') {
+    console.log(usage);
+    return;
+  }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void end(0));
   process.on('uncaughtException', (error) => void end(1, error));
   process.on('unhandledRejection', (error) => void end(1, error));
-  await start(options).catch((error) => end(1, error));
+  await start(options).catch((error: unknown) => end(1, error));
 }
 
 /** @param stop called when the demo ends, before those that were given earlier */
-export function atEnd(stop: () => unknown) {
+export function atEnd(stop: () => unknown): void {
   undo.unshift(stop);
 }
 
 /** Installs the packages, finds a nats-server and builds the pages, unless their source is served. Resolves with that server. */
-export async function setUp({ isDev = false } = {}) {
+export async function setUp({ isDev = false } = {}): Promise<NatsServer> {
   await step('packages', ensureDependencies, (installed) => (installed ? 'installed' : 'up to date'));
   const binary = await step(
     'nats-server',
@@ -57,10 +62,10 @@ export async function setUp({ isDev = false } = {}) {
  * With no limit on bytes, which the servers would reserve on a disk that may not have them.
  * @param version of the servers
  */
-export const limitedAccounts = (version: string) => demoAccounts(version, {}, '{ max_streams: 25, max_consumers: 50 }');
+export const limitedAccounts = (version: string): Accounts =>
+  demoAccounts(version, {}, '{ max_streams: 25, max_consumers: 50 }');
 
-/** @type {typeof import('./scenario.ts').startScenario} */
-export function scenarioStep(cluster, options) {
+export function scenarioStep(cluster: Cluster, options: ScenarioOptions): Promise<Scenario> {
   return step(
     'streams',
     async () => (await import('./scenario.ts')).startScenario(cluster, options),

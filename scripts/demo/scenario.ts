@@ -16,13 +16,11 @@ import { Troubles } from './shop/troubles.ts';
 import { applicationsOf, siteApplications } from './table-applications.ts';
 import type { Assets, Workload } from './tables.ts';
 
+export type ScenarioOptions = Pick<StartOptions, 'topology' | 'hasTraffic'>;
 export type Scenario = Filled & { faults: Faults; stop: () => Promise<unknown> };
 
 /** Creates the streams, consumers and buckets that are missing, and starts the applications. */
-export async function startScenario(
-  cluster: Cluster,
-  { topology, hasTraffic }: Pick<StartOptions, 'topology' | 'hasTraffic'>,
-): Promise<Scenario> {
+export async function startScenario(cluster: Cluster, { topology, hasTraffic }: ScenarioOptions): Promise<Scenario> {
   const { sites, filled, applications, faults } = await prepare[topology](cluster, hasTraffic);
   const all = [...applications, ...(sites ? siteApplications(cluster, sites) : [])];
   return { ...filled, faults, ...(await startApplications(cluster, hasTraffic ? all : [])) };

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import type { ServerInfo } from '#scripts/cluster/server.ts';
 import { oneCluster, superCluster, type Topology } from '#scripts/cluster/topology.ts';
 import { describeServers } from './servers.ts';
 
 const described = ({ names, placeOf }: Topology) =>
-  describeServers(names.map((name) => ({ name, ...placeOf(name) }) as any));
+  describeServers(names.map((name) => ({ name, ...placeOf(name) }) as ServerInfo));
 
 test.each([
   [oneCluster('C1'), 'n1 to n5 in C1'],

@@ -13,7 +13,7 @@ export interface ServiceProgram {
   args?: readonly string[];
 }
 
-export type PrepareService = (folder: string, port: number, onRebuilt: () => void) => Promise<ServiceProgram>;
+type PrepareService = (folder: string, port: number, onRebuilt: () => void) => Promise<ServiceProgram>;
 
 const prepareBuilt: PrepareService = (_, port) =>
   ensureBuild(serviceBuild).then(() => ({ pages: demoBuild.directory, port }));
@@ -22,8 +22,8 @@ const prepareBuilt: PrepareService = (_, port) =>
 export class DemoService {
   #code = randomBytes(16).toString('hex');
   #wallCode = randomBytes(16).toString('hex');
-  #folder;
-  #prepare;
+  #folder: string;
+  #prepare: () => Promise<ServiceProgram>;
   #prepared: Promise<ServiceProgram> | undefined;
   /** Starts it as it was last started. */
   #startAgain: (() => Promise<string>) | undefined;
@@ -67,7 +67,7 @@ export class DemoService {
     }
   }
 
-  async stop() {
+  async stop(): Promise<void> {
     this.#startAgain = undefined;
     await this.#restarts;
     await this.#running?.stop();

@@ -4,7 +4,7 @@ import type { ServerPorts } from '#scripts/cluster/ports.ts';
 import type { StoreLimits } from '#scripts/streaming/config.ts';
 import type { DurableName } from '#scripts/streaming/fill.ts';
 
-export interface DemoChannel {
+interface DemoChannel {
   name: string;
   /** At the first start. */
   messages: number;
@@ -78,7 +78,7 @@ export const streamingSystems: DemoSystem[] = [
   },
 ];
 
-export function eventOf(channel: string, number: number) {
+export function eventOf(channel: string, number: number): string {
   const site = ['Leeds', 'Lyon', 'Porto'][number % 3];
   return JSON.stringify({ type: channel, id: 100_000 + number, site, at: new Date().toISOString() });
 }

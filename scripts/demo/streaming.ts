@@ -11,37 +11,44 @@ import { eventOf, streamingSystems, type DemoSystem } from './streaming-assets.t
 /** Stands for all publishers and subscribers in `npm run cluster`. */
 const appsName = 'apps';
 
+interface StreamingOptions {
+  binary: string;
+  dir: string;
+  allowedOrigins: string[];
+  hasTraffic: boolean;
+}
+
 /** The NATS Streaming systems of `npm start -- --legacy`, with their applications. */
 export class DemoStreaming {
   #systems: RunningSystem[] = [];
   #apps: Awaited<ReturnType<typeof startStreamingApps>> | undefined;
-  #options;
+  #options: StreamingOptions;
 
-  constructor(options: { binary: string; dir: string; allowedOrigins: string[]; hasTraffic: boolean }) {
+  constructor(options: StreamingOptions) {
     this.#options = options;
   }
 
-  map<T>(describe: (name: string, system: StreamingServers) => T) {
+  map<T>(describe: (name: string, system: StreamingServers) => T): T[] {
     return this.#systems.map(({ demo, system }) => describe(demo.name, system));
   }
 
-  async start() {
+  async start(): Promise<void> {
     for (const demo of streamingSystems) await this.#open(demo);
     if (this.#options.hasTraffic) this.#apps = await startStreamingApps(this.#systems);
   }
 
-  async stop() {
+  async stop(): Promise<void> {
     // A client cannot say goodbye to a server that is down.
     await within(this.#stopApps(), { what: 'the applications have stopped', timeoutMs: 2_000 }).catch(() => undefined);
     await Promise.all(this.#systems.splice(0).map(({ system }) => system.dispose()));
   }
 
-  has(name: string | undefined) {
+  has(name: string): boolean {
     return name === appsName || this.#systemOf(name) !== undefined;
   }
 
   /** @param name for which `has` is true */
-  async act(action: Action, name: string) {
+  async act(action: Action, name: string): Promise<unknown> {
     const system = this.#systemOf(name);
     if (system === undefined) return this.#actOnApps(action);
     if (action === 'thaw') return system.resume(name);
@@ -55,7 +62,8 @@ export class DemoStreaming {
     const rows = this.#systems.flatMap(({ demo, system }) =>
       system.servers.map(async ({ name, state, pid, wsUrl, monitorUrl }) => {
         const answer = state === 'running' ? await system.monitor(name, '/streaming/serverz').catch(() => ({})) : {};
-        return [name, demo.name, state, String(pid ?? '-'), String(answer.state ?? '-'), wsUrl, monitorUrl];
+        const { state: role = '-' } = answer as { state?: string };
+        return [name, demo.name, state, String(pid ?? '-'), role, wsUrl, monitorUrl];
       }),
     );
     const summary = `NATS Streaming, ${appsName} ${this.#apps === undefined ? 'stopped' : 'running'}`;
@@ -99,7 +107,7 @@ export class DemoStreaming {
   }
 
   /** @param name of a server */
-  #systemOf(name: string | undefined) {
+  #systemOf(name: string) {
     return this.#systems.find(({ system }) => system.servers.some((server) => server.name === name))?.system;
   }
 }

@@ -2,7 +2,7 @@
 
 /** The login of the account ORDERS or APP. */
 export type Account = 'orders' | 'app';
-export type StreamConfig = Record<string, unknown> & { name: string };
+type StreamConfig = Record<string, unknown> & { name: string };
 export type ConsumerConfig = Record<string, unknown> & { durable_name: string };
 export interface DemoStream {
   account: Account;
@@ -50,10 +50,10 @@ export interface Sites {
   copiesOf: (domains: readonly string[]) => DemoStream[];
 }
 
-/** `sites` if there are leaf nodes. */
 export interface Assets {
   streams: DemoStream[];
   buckets?: Buckets;
+  /** If there are leaf nodes. */
   sites?: Sites;
 }
 
@@ -66,5 +66,3 @@ export interface Traffic {
 }
 
 export type Workload = Assets & { buckets: Buckets } & Traffic;
-
-export {};

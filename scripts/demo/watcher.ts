@@ -1,4 +1,4 @@
-import { nuid, type NatsConnection } from 'nats.ws';
+import { AckPolicy, DeliverPolicy, NatsError, nuid, type ConsumerConfig, type NatsConnection } from 'nats.ws';
 import { readBatch } from './read.ts';
 import type { Watching } from './tables.ts';
 
@@ -26,8 +26,8 @@ export class Watcher {
   #serial = 0;
   #isBusy = false;
   #prefix = nuid.next();
-  #connection;
-  #wanted;
+  #connection: NatsConnection;
+  #wanted: Watching;
 
   constructor(connection: NatsConnection, wanted: Watching) {
     this.#connection = connection;
@@ -35,12 +35,12 @@ export class Watcher {
   }
 
   /** Messages per second. */
-  get rate() {
+  get rate(): number {
     return this.#wanted.rate;
   }
 
   /** @param batch maximum number of messages to fetch. Rejects on failure; the next tick retries */
-  async tick(batch: number) {
+  async tick(batch: number): Promise<void> {
     if (this.#isBusy || batch === 0) return;
     this.#isBusy = true;
     try {
@@ -56,8 +56,8 @@ export class Watcher {
     this.#unanswered += 1;
     if (this.#unanswered === patience) this.#consumer = undefined;
     const { answered, last } = await readBatch(this.#connection, this.#wanted.stream, consumer, batch).catch(
-      (error) => {
-        if (this.#isHeard && error.code === nobody) this.#consumer = undefined;
+      (error: unknown) => {
+        if (this.#isHeard && error instanceof NatsError && error.code === nobody) this.#consumer = undefined;
         throw error;
       },
     );
@@ -71,21 +71,22 @@ export class Watcher {
   async #create() {
     const manager = await this.#connection.jetstreamManager({ timeout: 2_000, checkAPI: false });
     const { stream, kind } = this.#wanted;
-    const config = kind === 'ephemeral' ? { ack_policy: 'explicit', deliver_policy: 'new' } : this.#ordered();
-    const { name } = await manager.consumers.add(stream, { ...config, inactive_threshold: keptFor } as any);
+    const config =
+      kind === 'ephemeral' ? { ack_policy: AckPolicy.Explicit, deliver_policy: DeliverPolicy.New } : this.#ordered();
+    const { name } = await manager.consumers.add(stream, { ...config, inactive_threshold: keptFor });
     this.#unanswered = 0;
     this.#isHeard = false;
     return name;
   }
 
   /** As client libraries create it: R1, in memory, no acks, and a new name each time. */
-  #ordered() {
+  #ordered(): Partial<ConsumerConfig> {
     this.#serial += 1;
     const start =
       this.#last === 0
-        ? { deliver_policy: 'new' }
-        : { deliver_policy: 'by_start_sequence', opt_start_seq: this.#last + 1 };
-    const kind = { ack_policy: 'none', max_deliver: 1, mem_storage: true, num_replicas: 1 };
+        ? { deliver_policy: DeliverPolicy.New }
+        : { deliver_policy: DeliverPolicy.StartSequence, opt_start_seq: this.#last + 1 };
+    const kind = { ack_policy: AckPolicy.None, max_deliver: 1, mem_storage: true, num_replicas: 1 };
     return { name: `${this.#prefix}_${this.#serial}`, ...kind, ...start };
   }
 }

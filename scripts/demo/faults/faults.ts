@@ -8,17 +8,22 @@ export interface Fault {
   mend: () => unknown;
 }
 
+export interface FaultState {
+  name: string;
+  isActive: boolean;
+}
+
 /** Those that a demo has. */
 export type Faults = Partial<Record<FaultName, Fault>>;
 
 /** Causing an active fault, or mending one that is not active, changes nothing. */
-export async function switchFault(faults: Faults, action: 'cause' | 'mend', name: FaultName) {
+export async function switchFault(faults: Faults, action: 'cause' | 'mend', name: FaultName): Promise<void> {
   const fault = faults[name];
   if (fault === undefined) throw new Error(`this demo does not have ${name}; the plain npm start has all faults`);
   if (fault.isActive() !== (action === 'cause')) await fault[action]();
 }
 
-export const faultStates = (faults: Faults) =>
+export const faultStates = (faults: Faults): FaultState[] =>
   Object.entries(faults).map(([name, fault]) => ({ name, isActive: fault.isActive() }));
 
 /** @returns a line for each */

@@ -50,9 +50,8 @@ export function damagedReplica(cluster: Cluster): Fault {
 
 /** @param server one that holds a replica */
 async function leaderAt(cluster: Cluster, server: string): Promise<string | undefined> {
-  const {
-    account_details: accounts,
-  }: { account_details: { stream_detail: { name: string; cluster?: { leader?: string } }[] }[] } =
-    await cluster.monitor(server, '/jsz?acc=APP&streams=true');
+  const { account_details: accounts } = (await cluster.monitor(server, '/jsz?acc=APP&streams=true')) as {
+    account_details: { stream_detail: { name: string; cluster?: { leader?: string } }[] }[];
+  };
   return accounts[0]?.stream_detail.find(({ name }) => name === 'CATALOG')?.cluster?.leader;
 }

@@ -1,16 +1,24 @@
 /** The way of an order through the account ORDERS: it is placed, invoiced, charged, packed and shipped. */
 import { randomBytes } from 'node:crypto';
-import type { NatsConnection, JsMsg } from 'nats.ws';
+import type { NatsConnection, JsMsg, PubAck } from 'nats.ws';
 import { fullPace, publishJson, type Worker, type Application } from '#scripts/demo/applications.ts';
 import { between, newId, oneOf } from '#scripts/demo/random.ts';
 import { products } from './products.ts';
 import type { Troubles } from './troubles.ts';
 
-export type Order = ReturnType<typeof newOrder>;
+type Order = {
+  orderId: string;
+  customerId: string;
+  country: string;
+  items: { sku: string; quantity: number; priceCents: number }[];
+  totalCents: number;
+  currency: string;
+  paymentMethod: string;
+};
 
-export const newCustomerId = () => `cus_${between(10_000, 10_999)}`;
+export const newCustomerId = (): string => `cus_${between(10_000, 10_999)}`;
 
-export function newOrder() {
+export function newOrder(): Order {
   const items = Array.from({ length: between(1, 3) }, () => {
     const { sku, priceCents } = oneOf(products);
     return { sku, quantity: between(1, 4), priceCents };
@@ -35,7 +43,7 @@ export function announce(
   subject: string,
   body: { orderId: string } & Record<string, unknown>,
   cause?: JsMsg,
-) {
+): Promise<PubAck> {
   const hex = (bytes: number) => randomBytes(bytes).toString('hex');
   const trace = cause?.headers?.get('traceparent').split('-')[1] ?? hex(16);
   const fields = { 'Nats-Msg-Id': `${body.orderId}:${subject}`, traceparent: `00-${trace}-${hex(8)}-01` };
@@ -52,7 +60,7 @@ const withOrder =
 
 function readOrder(message: JsMsg): Order | undefined {
   try {
-    const order = message.json() as Order;
+    const order = message.json<Order>();
     const tokens = [order.orderId, order.country, order.paymentMethod, ...order.items.map(({ sku }) => sku)];
     return tokens.every((token) => typeof token === 'string' && /^[\w-]+$/.test(token)) ? order : undefined;
   } catch {

@@ -1,7 +1,8 @@
 /** The shop's pricing, which publishes Protobuf. */
 import { fileURLToPath } from 'node:url';
+import type { NatsConnection } from 'nats.ws';
 import protobuf from 'protobufjs';
-import type { Job, Application } from '#scripts/demo/applications.ts';
+import type { Application } from '#scripts/demo/applications.ts';
 import { between, oneOf } from '#scripts/demo/random.ts';
 import { products } from './products.ts';
 
@@ -9,8 +10,7 @@ const priceChanged = protobuf
   .loadSync(fileURLToPath(new URL('prices.proto', import.meta.url)))
   .lookupType('shop.PriceChanged');
 
-/** @type {Job['run']} */
-function changePrice(connection) {
+function changePrice(connection: NatsConnection) {
   const { sku, kind, priceCents, currency } = oneOf(products);
   const reason = oneOf(['SALE', 'SUPPLIER']);
   const change = priceChanged.fromObject({

@@ -1,12 +1,11 @@
 /** The shop's web site, in the account APP: visitors view products, search and fill carts. */
-import { publishJson, type Job, type Application } from '#scripts/demo/applications.ts';
+import type { NatsConnection } from 'nats.ws';
+import { publishJson, type Application } from '#scripts/demo/applications.ts';
 import { between, newId, oneOf } from '#scripts/demo/random.ts';
 import { newCustomerId, newOrder } from './orders.ts';
 import { pricing } from './prices.ts';
 import { products } from './products.ts';
 import { askForStock, stockService } from './stock.ts';
-
-export type Run = Job['run'];
 
 const visit = () => ({
   sessionId: newId('ses'),
@@ -14,30 +13,26 @@ const visit = () => ({
   at: new Date(),
 });
 
-/** @type {Run} */
-function view(connection) {
+function view(connection: NatsConnection) {
   const { sku, kind } = oneOf(products);
   const referrer = oneOf(['search', 'newsletter', 'direct']);
   return publishJson(connection, `web.viewed.${kind}`, { path: `/products/${sku}`, referrer, ...visit() });
 }
 
-/** @type {Run} */
-function search(connection) {
+function search(connection: NatsConnection) {
   const { colour, kind } = oneOf(products);
   const body = { query: `${colour} ${kind}`, results: between(0, 4), ...visit() };
   return publishJson(connection, `web.searched.${oneOf(['en', 'de', 'fr'])}`, body);
 }
 
-/** @type {Run} */
-function fillCart(connection) {
+function fillCart(connection: NatsConnection) {
   const { customerId, items, totalCents } = newOrder();
   return connection
     .jetstream({ timeout: 2_000 })
     .publish(`$KV.carts.${customerId}`, JSON.stringify({ items, totalCents }));
 }
 
-/** @type {Run} */
-function notify(connection) {
+function notify(connection: NatsConnection) {
   const body = { customerId: newCustomerId(), template: oneOf(['cart-reminder', 'back-in-stock']), at: new Date() };
   return publishJson(connection, `notifications.${oneOf(['email', 'push'])}`, body, { 'Nats-Msg-Id': newId('ntf') });
 }
