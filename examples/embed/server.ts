@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createServer, type IncomingMessage } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 
 /** What the host knows of someone who is signed in. */
 export interface Person {
@@ -31,6 +31,8 @@ export interface Tokens {
   revoke?: (id: string) => Promise<unknown>;
 }
 
+type Reply = [status: number, body: Buffer | object, headers?: Record<string, string>];
+
 const file = (name: string) => readFileSync(new URL(`public/${name}`, import.meta.url));
 
 export async function startHost({
@@ -45,12 +47,12 @@ export async function startHost({
   tokens: Tokens;
   /** Whom the printed address signs in. */
   person: Person;
-}) {
+}): Promise<{ address: string; close: () => void }> {
   const origin = `http://localhost:${port}`;
   const code = randomUUID();
   const cookie = `session-${port}`;
-  /** `issued`: the tokens' expiries, by id. */
-  const sessions: Map<string, { person: Person; issued: Map<string, number> }> = new Map();
+  // `issued` holds the tokens' expiries, by id.
+  const sessions = new Map<string, { person: Person; issued: Map<string, number> }>();
   const policy = [
     ...["default-src 'none'", "style-src 'self'", "img-src 'self'", "connect-src 'self'", "base-uri 'none'"],
     ...["form-action 'none'", "frame-ancestors 'none'", "require-trusted-types-for 'script'", "trusted-types 'none'"],
@@ -59,11 +61,7 @@ export async function startHost({
     `frame-src ${new URL(conclave).origin}`,
   ].join('; ');
 
-  async function respond({
-    method,
-    url = '/',
-    headers,
-  }: IncomingMessage): Promise<[status: number, body: Buffer | object, headers?: Record<string, string>]> {
+  async function respond({ method, url = '/', headers }: IncomingMessage): Promise<Reply> {
     // Otherwise another site could reach this one under its own name, or make the user's browser post to it.
     if (headers.host !== `localhost:${port}`) return [421, { error: `Open ${origin}` }];
     if (method !== 'GET' && headers.origin !== origin) return [403, { reason: 'denied' }];
@@ -76,7 +74,7 @@ export async function startHost({
         // YOUR SIGN-IN GOES HERE: authenticate the person, then look up their account and rights in your own records.
         if (headers.authorization !== `Bearer ${code}`) return [401, { reason: 'login-required' }];
         const created = session ? id : randomUUID();
-        sessions.set(created, session ?? { person, issued: new Map() });
+        sessions.set(created, session ?? { person, issued: new Map<string, number>() });
         return [200, {}, { 'set-cookie': `${cookie}=${created}; Path=/; HttpOnly; SameSite=Strict` }];
       }
       case 'GET /api/session':
@@ -107,10 +105,10 @@ export async function startHost({
     return isPage ? [200, file('index.html'), { 'content-type': 'text/html; charset=utf-8' }] : [404, {}];
   }
 
-  const server = createServer(async (request, response) => {
-    const [status, body, headers] = await respond(request).catch((error) => {
-      console.error(`${request.method} ${request.url}: ${error.message}`);
-      return [502, { reason: 'unavailable' }, undefined] as [number, object, undefined];
+  async function handle(request: IncomingMessage, response: ServerResponse) {
+    const [status, body, headers] = await respond(request).catch((error: unknown): Reply => {
+      console.error(`${request.method} ${request.url}: ${error instanceof Error ? error.message : String(error)}`);
+      return [502, { reason: 'unavailable' }];
     });
     response.writeHead(status, {
       'content-type': 'application/json',
@@ -120,7 +118,9 @@ export async function startHost({
       ...headers,
     });
     response.end(Buffer.isBuffer(body) ? body : JSON.stringify(body));
-  });
+  }
+
+  const server = createServer((request, response) => void handle(request, response));
   await once(server.listen(port, '127.0.0.1'), 'listening');
   return {
     address: `${origin}/#code=${code}`,

@@ -1,6 +1,5 @@
 /** Tokens for a frame that the Conclave service serves. The service enforces the account, the role and the scopes. */
-
-import type { Tokens } from './server.ts';
+import type { Token, Tokens } from './server.ts';
 
 export function serviceTokens({
   service,
@@ -14,7 +13,7 @@ export function serviceTokens({
   /** In seconds. */
   lifetime?: number;
 }): Tokens {
-  async function ask(method: string, path: string, body?: object) {
+  async function ask(method: string, path: string, body?: object): Promise<unknown> {
     const reply = await fetch(`${service}/frame-tokens${path}`, {
       method,
       headers: { authorization: `Bearer ${adminToken}`, 'content-type': 'application/json' },
@@ -26,7 +25,8 @@ export function serviceTokens({
   }
 
   return {
-    issue: ({ name, account, role, scopes }) => ask('POST', '', { name, account, role, scopes, expiresIn: lifetime }),
+    issue: ({ name, account, role, scopes }) =>
+      ask('POST', '', { name, account, role, scopes, expiresIn: lifetime }) as Promise<Token>,
     revoke: (id) => ask('DELETE', `/${id}`),
   };
 }
