@@ -12,12 +12,20 @@ export interface Alert {
   endsAt: string;
 }
 
+export interface Alertmanager {
+  url: string;
+  /** Those that are firing. */
+  alerts: () => Promise<Alert[]>;
+  restart: () => Promise<void>;
+  dispose: () => Promise<void>;
+}
+
 /**
  * Starts an Alertmanager on loopback, without clustering.
  * @param folder for its configuration and data
  * @param pager the URL that it notifies
  */
-export async function startAlertmanager(folder: string, pager: string) {
+export async function startAlertmanager(folder: string, pager: string): Promise<Alertmanager> {
   const binary = await ensureAlertmanager();
   const port = await choosePort();
   const url = `http://127.0.0.1:${port}/api/v2/alerts`;
@@ -29,7 +37,6 @@ export async function startAlertmanager(folder: string, pager: string) {
   writeFileSync(`${folder}/alertmanager.yml`, JSON.stringify(config));
   const guardian = startGuardian(folder, 'keep');
 
-  /** Those that are firing. */
   const alerts = async () => (await (await fetch(url)).json()) as Alert[];
 
   /** Resolves with what stops it. */

@@ -84,7 +84,7 @@ export function usesImports(version: string): boolean {
 export function demoAccounts(
   version: string,
   passwords: Partial<Record<LoginName, string>> = {},
-  ordersLimits: string = 'enabled',
+  ordersLimits = 'enabled',
 ): Accounts {
   const password = (name: LoginName) => passwords[name] ?? randomBytes(18).toString('base64url');
   const logins: Logins = {
@@ -131,7 +131,7 @@ const serviceToMon = (subject: string) => `{ service: "${subject}", response_typ
 
 const streamToMon = (subject: string) => `{ stream: "${subject}", accounts: [MON] }`;
 
-function jetStreamAccount(name: string, login: Login, isAdministered: boolean, limits: string = 'enabled') {
+function jetStreamAccount(name: string, login: Login, isAdministered: boolean, limits = 'enabled') {
   const parts = [`jetstream: ${limits}`, `users: [ ${user(login)} ]`];
   if (isAdministered) {
     parts.push(
@@ -164,7 +164,7 @@ function monitorAccount(observer: Login) {
   ]);
 }
 
-const user = (login: Login, more: string = '') => `{ user: "${login.user}", password: "${login.password}"${more} }`;
+const user = (login: Login, more = '') => `{ user: "${login.user}", password: "${login.password}"${more} }`;
 
 const quoted = (subjects: string[]) => subjects.map((subject) => `"${subject}"`).join(', ');
 

@@ -5,12 +5,26 @@ import { join } from 'node:path';
 import { generate } from 'selfsigned';
 import type { Certificate } from './config.ts';
 
+export interface Certificates {
+  caFile: string;
+  server: Certificate;
+  client: Certificate;
+  /**
+   * Issues a certificate for servers and clients alike, and replaces any of the same name.
+   * @param validity a year from now by default
+   */
+  issue: (name: string, validity?: { notBeforeDate?: Date; notAfterDate?: Date }) => Promise<Certificate>;
+}
+
 /**
  * Creates a CA, and with it certificates for the servers and for a client.
  * @param dir for the PEM files; one for each CA
  * @param hosts that the servers' certificate is valid for
  */
-export async function makeCertificates(dir: string, hosts: readonly string[] = ['127.0.0.1', 'localhost']) {
+export async function makeCertificates(
+  dir: string,
+  hosts: readonly string[] = ['127.0.0.1', 'localhost'],
+): Promise<Certificates> {
   mkdirSync(dir, { recursive: true });
   const ca = await generate([{ name: 'commonName', value: 'Test CA' }], {
     keyType: 'ec',
@@ -23,14 +37,7 @@ export async function makeCertificates(dir: string, hosts: readonly string[] = [
   const caFile = join(dir, 'ca.pem');
   writeFileSync(caFile, ca.cert);
 
-  /**
-   * Issues a certificate for servers and clients alike, and replaces any of the same name.
-   * @param validity a year from now by default
-   */
-  async function issue(
-    name: string,
-    validity: { notBeforeDate?: Date; notAfterDate?: Date } = {},
-  ): Promise<Certificate> {
+  const issue: Certificates['issue'] = async (name, validity = {}) => {
     const issued = await generate([{ name: 'commonName', value: name }], {
       ...validity,
       keyType: 'ec',
@@ -48,7 +55,7 @@ export async function makeCertificates(dir: string, hosts: readonly string[] = [
     writeFileSync(files.certFile, issued.cert);
     writeFileSync(files.keyFile, issued.private, { mode: 0o600 });
     return files;
-  }
+  };
 
   return { caFile, server: await issue('server'), client: await issue('client'), issue };
 }

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { startCluster, type Cluster } from './cluster.ts';
+import type { Jsz } from './monitoring.ts';
 import { identify, isRunning, signalProcess } from './process.ts';
 import { request } from './request.ts';
 import { readState, stateFile } from './state.ts';
@@ -29,11 +30,12 @@ describe('a five-server cluster', () => {
   const untilAnswering = (name: string, wanted: (answers: boolean) => boolean) =>
     waitFor(async () => wanted(await cluster.monitor(name, '/varz', 300).then(Boolean, () => false)), { what: name });
 
+  const peersOf = async (leader: string) => ((await cluster.monitor(leader, '/jsz')) as Jsz).meta_cluster!.replicas!;
+
   /** Names of the peers that the meta leader reports as current. */
   const currentMembers = async () => {
     const leader = await cluster.waitForMetaLeader();
-    const { meta_cluster: meta } = await cluster.monitor(leader, '/jsz');
-    const others: { name: string; current: boolean }[] = meta.replicas;
+    const others = await peersOf(leader);
     return [leader, ...others.filter((one) => one.current && one.name !== leader).map(({ name }) => name)].sort();
   };
   const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -48,7 +50,7 @@ describe('a five-server cluster', () => {
   test('the administrator reaches the accounts through imports, and the observer can query every server', async () => {
     const { clientPort } = cluster.server('n1');
     const info = await request(clientPort, cluster.logins.admin, 'ORDERS.$JS.API.INFO');
-    expect(info.type).toBe('io.nats.jetstream.api.v1.account_info_response');
+    expect(info).toHaveProperty('type', 'io.nats.jetstream.api.v1.account_info_response');
     // The observer may connect over WebSocket only.
     await expect(request(clientPort, cluster.logins.observer, '$SYS.REQ.SERVER.PING.VARZ')).rejects.toThrow(
       /Authorization/,
@@ -71,8 +73,7 @@ describe('a five-server cluster', () => {
     await waitFor(
       async () => {
         const leader = await cluster.waitForMetaLeader();
-        const { meta_cluster: meta } = await cluster.monitor(leader, '/jsz');
-        return meta.replicas?.find((replica: { name: string }) => replica.name === follower)?.offline;
+        return (await peersOf(leader)).find(({ name }) => name === follower)?.offline;
       },
       { what: `${follower} is offline` },
     );
@@ -91,8 +92,7 @@ describe('a five-server cluster', () => {
   /** Names of all peers that the meta leader knows, current or not. */
   const knownMembers = async () => {
     const leader = await cluster.waitForMetaLeader();
-    const { meta_cluster: meta } = await cluster.monitor(leader, '/jsz');
-    const names = meta.replicas.map((replica: { name: string }) => replica.name);
+    const names = (await peersOf(leader)).map(({ name }) => name);
     return [...new Set([...names, leader])].sort();
   };
 
@@ -218,11 +218,10 @@ test('servers left over from an earlier run in the same folder are killed, but a
   const first = await startCluster({ binary, names: ['n1'] });
   const bystander = spawn('sleep', ['60'], { stdio: 'ignore' });
   const file = stateFile(first.dir);
-  const kept = readFileSync(file, 'utf8');
-  const state = JSON.parse(kept);
-  state.servers.push({ ...state.servers[0], name: 'n2', process: { ...state.servers[0].process, pid: bystander.pid } });
+  const state = readState(file)!;
+  const leftOver = state.servers[0]!.process!;
+  state.servers.push({ ...state.servers[0]!, name: 'n2', process: { ...leftOver, pid: bystander.pid! } });
   writeFileSync(file, JSON.stringify(state));
-  const leftOver = state.servers[0].process;
   const second = await startCluster({ binary, names: ['n1'], dir: first.dir });
   expect(isRunning(leftOver)).toBe(false);
   expect(bystander.exitCode).toBe(null);

@@ -3,14 +3,14 @@ import { join, resolve } from 'node:path';
 import { demoAccounts, type Accounts, type LoginName, type Logins } from './accounts.ts';
 import { serverConfig, type Certificate, type ClientTls } from './config.ts';
 import { makeTemporaryFolder } from './folder.ts';
-import { endLeftOvers, startGuardian } from './guardian.ts';
+import { endLeftOvers, startGuardian, type Guardian } from './guardian.ts';
 import { keepLogsIn } from './kept-logs.ts';
 import { waitUntilLinked } from './links.ts';
 import { agreedMetaLeader, removeMember, waitForMetaLeader, waitUntilHealthy, waitUntilMember } from './membership.ts';
 import { choosePorts, countedUp, releasePort, type ServerPorts } from './ports.ts';
 import { SeparateRoutes } from './routes.ts';
 import { Server, type ServerInfo } from './server.ts';
-import { hasStartupRace, unseenSinceStart } from './startup-race.ts';
+import { hasStartupRace, recoverFromStartupRace } from './startup-race.ts';
 import { stateFile, writeState } from './state.ts';
 import { hubAndEdges, oneCluster, singleServers, superCluster } from './topology.ts';
 import { Uplinks } from './uplinks.ts';
@@ -19,10 +19,7 @@ import { isAtLeast, serverVersion } from './version.ts';
 export interface ClusterOptions {
   /** Path of the nats-server. */
   binary: string;
-  /**
-   * One cluster, a super-cluster with a leaf node, a hub with two edges,
-   *   or standalone servers: see `topology.ts`.
-   */
+  /** One cluster, a super-cluster with a leaf node, a hub with two edges, or standalone servers. */
   topology?: 'one' | 'super' | 'edge' | 'single';
   /** Server names; defaults to those of the topology. */
   names?: string[];
@@ -58,16 +55,19 @@ export interface ClusterOptions {
   hasZones?: boolean;
   /** By server name; defaults to `az:a`, `az:b`, `az:c` in turn. */
   tags?: Record<string, string[]>;
-  /**
-   * Of the first server, incremented for the others. A port
-   *   that is in use or omitted is replaced by a random one.
-   */
+  /** Of the first server, incremented for the others. A port that is in use or omitted is replaced by a random one. */
   ports?: Partial<ServerPorts>;
 }
 
+export interface ClusterStatus {
+  clusterName: string;
+  version: string;
+  dir: string;
+  metaLeader: string | undefined;
+  servers: ServerInfo[];
+}
+
 const REMOVED_NAME_IS_REFUSED_MS = 5 * 60_000;
-/** A server can lose the race again when it is restarted, or be cut off for another reason. */
-const MAX_RESTARTS_AFTER_RACE = 2;
 
 /** A cluster or super-cluster running on 127.0.0.1. Created by `startCluster`. */
 export class Cluster {
@@ -84,10 +84,10 @@ export class Cluster {
   readonly uplinks: Uplinks | undefined;
   /** The users. Passwords are regenerated on every start unless provided. */
   readonly logins: Logins;
-  #guardian: ReturnType<typeof startGuardian> | undefined;
+  #guardian: Guardian | undefined;
   #servers: Server[] = [];
   /** Server name to the time of its removal, in ms of the monotonic clock. */
-  #removedAt: Map<string, number> = new Map();
+  #removedAt = new Map<string, number>();
   #accounts;
   #options;
   #routes: SeparateRoutes | undefined;
@@ -123,7 +123,7 @@ export class Cluster {
   }
 
   /** Starts all servers. Called once, by `startCluster`. */
-  async open() {
+  async open(): Promise<void> {
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     await endLeftOvers(this.dir);
     const { text, leafText = text } = this.#accounts;
@@ -135,12 +135,12 @@ export class Cluster {
   }
 
   /** SIGKILL: the server exits immediately, without notifying its peers. */
-  async kill(name: string) {
+  async kill(name: string): Promise<void> {
     await this.#find(name).signal('SIGKILL', 'stopped');
   }
 
   /** SIGTERM, as an operator would send. Waits for the server to exit. */
-  async stop(name: string) {
+  async stop(name: string): Promise<void> {
     const server = this.#find(name);
     if (server.state === 'frozen') throw new Error(`${name} is frozen: thaw it first, or kill it`);
     await server.signal('SIGTERM', 'stopped');
@@ -150,24 +150,24 @@ export class Cluster {
    * Lame duck mode: the server transfers its leaderships, accepts no new clients and exits once it has drained the
    * existing ones. Does not wait for the exit.
    */
-  async lameDuck(name: string) {
+  async lameDuck(name: string): Promise<void> {
     await this.#find(name).signal('SIGUSR2', 'running');
   }
 
   /** Deletes a stopped server's data, so that it restarts with an empty disk. */
-  wipe(name: string) {
+  wipe(name: string): void {
     const server = this.#find(name);
     if (server.state !== 'stopped') throw new Error(`${name} is ${server.state}: stop it first`);
     rmSync(join(server.dir, 'jetstream'), { recursive: true, force: true });
   }
 
   /** SIGSTOP: the server keeps its connections open but stops responding. */
-  async freeze(name: string) {
+  async freeze(name: string): Promise<void> {
     await this.#find(name).signal('SIGSTOP', 'frozen');
   }
 
   /** SIGCONT: resumes a frozen server. */
-  async thaw(name: string) {
+  async thaw(name: string): Promise<void> {
     await this.#find(name).signal('SIGCONT', 'running');
   }
 
@@ -175,12 +175,12 @@ export class Cluster {
    * Closes the route between two servers immediately and blocks reconnection from both sides. Requires
    * `separateRoutes`.
    */
-  cutRoute(a: string, b: string) {
+  cutRoute(a: string, b: string): void {
     this.#routesBetween(a, b).cut(a, b);
   }
 
   /** Unblocks the route between two servers. They reconnect within about 2 s. */
-  joinRoute(a: string, b: string) {
+  joinRoute(a: string, b: string): void {
     this.#routesBetween(a, b).join(a, b);
   }
 
@@ -188,16 +188,16 @@ export class Cluster {
    * Holds back what one server sends to another over their route, until `releaseRoute`. The other direction keeps
    * working. Requires `separateRoutes`.
    */
-  holdRoute(from: string, to: string) {
+  holdRoute(from: string, to: string): void {
     this.#routesBetween(from, to).hold(from, to, true);
   }
 
-  releaseRoute(from: string, to: string) {
+  releaseRoute(from: string, to: string): void {
     this.#routesBetween(from, to).hold(from, to, false);
   }
 
   /** Starts a stopped or killed server with its existing data. */
-  async start(name: string) {
+  async start(name: string): Promise<void> {
     const server = this.#find(name);
     if (server.state !== 'stopped') throw new Error(`${name} is ${server.state} already`);
     await this.#launch(server);
@@ -205,7 +205,7 @@ export class Cluster {
   }
 
   /** Stops and starts a server. */
-  async restart(name: string) {
+  async restart(name: string): Promise<void> {
     await this.stop(name);
     await this.start(name);
   }
@@ -215,7 +215,7 @@ export class Cluster {
    * meta group.
    * @param name in a super-cluster, determines which cluster the server joins: see `superCluster`
    */
-  async add(name: string) {
+  async add(name: string): Promise<void> {
     await this.launchNew(name);
     if (this.#find(name).place.kind === 'member') {
       await this.#recoverFromStartupRace([this.#find(name)]);
@@ -225,7 +225,7 @@ export class Cluster {
   }
 
   /** Like `add`, but does not wait for the server to join. */
-  async launchNew(name: string) {
+  async launchNew(name: string): Promise<void> {
     if (this.#servers.some((server) => server.name === name)) throw new Error(`server ${name} already exists`);
     this.#refuseRemovedName(name);
     const server = await this.#enlist(name);
@@ -241,7 +241,7 @@ export class Cluster {
    * Removes a server permanently: stops it if it is running, removes it from the meta group and deletes its data. Data
    * stored only on that server is lost.
    */
-  async remove(name: string) {
+  async remove(name: string): Promise<void> {
     const server = this.#find(name);
     if (server.state === 'frozen') await this.thaw(name);
     if (server.state === 'running') await this.stop(name);
@@ -261,19 +261,18 @@ export class Cluster {
   /**
    * Queries a server's HTTP monitoring endpoint.
    * @param path such as `/jsz?streams=true`
-   * @param timeoutMs defaults to 10,000, so that a busy machine is not mistaken for a dead server
+   * @param timeoutMs long by default, so that a busy machine is not mistaken for a dead server
    * @returns the parsed response; rejects if the server does not respond
    */
-  async monitor(name: string, path: string, timeoutMs: number = 10_000): Promise<any> {
+  async monitor(name: string, path: string, timeoutMs = 10_000): Promise<unknown> {
     return this.#find(name).monitor(path, timeoutMs);
   }
 
   /**
    * Waits until all running servers agree on a meta leader that is itself running.
-   * @param timeoutMs defaults to 30,000
    * @returns the leader's name, or the first server's if there is no meta group
    */
-  async waitForMetaLeader(timeoutMs: number = 30_000): Promise<string> {
+  async waitForMetaLeader(timeoutMs = 30_000): Promise<string> {
     const [first] = this.#servers;
     if (first?.place.kind === 'single') return first.name;
     return (await waitForMetaLeader(() => this.#servers, timeoutMs)).name;
@@ -283,9 +282,8 @@ export class Cluster {
    * Waits until every running server reports healthy (it follows the meta leader and has recovered all its streams and
    * consumers), is a peer of the meta group and is connected to the others. Until then requests may find no responders,
    * or be dropped without an error, especially after a start with existing data.
-   * @param timeoutMs defaults to 30,000
    */
-  async waitUntilHealthy(timeoutMs: number = 30_000) {
+  async waitUntilHealthy(timeoutMs = 30_000): Promise<void> {
     if (this.#servers.some(({ place }) => place.kind === 'member')) await this.waitForMetaLeader(timeoutMs);
     await this.#recoverFromStartupRace(this.#servers);
     await waitUntilHealthy(this.#servers, timeoutMs);
@@ -293,14 +291,14 @@ export class Cluster {
   }
 
   /** Every server with its process state, and the meta leader if the servers agree on one. */
-  async status() {
+  async status(): Promise<ClusterStatus> {
     const metaLeader = await agreedMetaLeader(this.#servers).catch(() => undefined);
     const { clusterName, version, dir, servers } = this;
     return { clusterName, version, dir, metaLeader: metaLeader?.name, servers };
   }
 
   /** Stops every server. A temporary folder is removed; a folder given by the caller is kept. */
-  async dispose() {
+  async dispose(): Promise<void> {
     const alive = this.#servers.filter((server) => server.state !== 'stopped');
     await Promise.all(alive.map((server) => this.#endForGood(server)));
     for (const server of this.#servers) Object.values(server.ports).forEach(releasePort);
@@ -360,21 +358,13 @@ export class Cluster {
 
   async #waitUntilLinked(timeoutMs = 30_000) {
     const hub = this.#options.leafRelayPort === undefined ? this.clusters[0] : undefined;
-    const isCut: (a: string, b: string) => boolean = (a, b) =>
-      (this.#routes?.isCut(a, b) ?? false) || (this.uplinks?.isCut(a) ?? false);
+    const isCut = (a: string, b: string) => (this.#routes?.isCut(a, b) ?? false) || (this.uplinks?.isCut(a) ?? false);
     await waitUntilLinked(this.#servers, { version: this.version, hub, isCut }, timeoutMs);
   }
 
   async #recoverFromStartupRace(started: readonly Server[]) {
     if (!hasStartupRace(this.version)) return;
-    let suspects = started.filter(({ state, place }) => state === 'running' && place.kind === 'member');
-    for (let round = 0; round < MAX_RESTARTS_AFTER_RACE && suspects.length > 0; round += 1) {
-      suspects = await unseenSinceStart(this.#servers, suspects);
-      for (const server of suspects) {
-        await server.signal('SIGTERM', 'stopped');
-        await this.#launch(server);
-      }
-    }
+    await recoverFromStartupRace(this.#servers, started, (server) => this.#launch(server));
   }
 
   async #endForGood(server: Server) {

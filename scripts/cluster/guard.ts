@@ -16,11 +16,11 @@ const [, , folder = '', onEnd] = process.argv;
 let processes: ProcessIdentity[] = [];
 
 // Ctrl-C and catchable signals are meant for the parent. The guardian exits after the parent does.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as NodeJS.Signals[]) process.on(signal, () => {});
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
 
 process.stdin.on('error', () => {});
 createInterface(process.stdin)
-  .on('line', (line) => (processes = JSON.parse(line)))
+  .on('line', (line) => (processes = JSON.parse(line) as ProcessIdentity[]))
   .once('close', () => void endEverything());
 
 async function endEverything() {

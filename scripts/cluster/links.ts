@@ -3,6 +3,7 @@
  * and a leaf node does not wait for its hub at all. The connections that carry other accounts can follow a second
  * later. Until then, a request in such an account finds no responders on the other side.
  */
+import type { Gatewayz, Leafz, Routez } from './monitoring.ts';
 import type { Server } from './server.ts';
 import { isAtLeast } from './version.ts';
 import { waitFor } from './wait.ts';
@@ -19,11 +20,12 @@ export interface ExpectedLinks {
 /** A leaf node connects once for the system account and once for `APP`. */
 const CONNECTIONS_PER_LEAF = 2;
 
-/**
- * Waits until the running servers have all their routes, gateways and leaf node connections to each other.
- * @param timeoutMs milliseconds
- */
-export async function waitUntilLinked(servers: readonly Server[], expected: ExpectedLinks, timeoutMs: number) {
+/** Waits until the running servers have all their routes, gateways and leaf node connections to each other. */
+export async function waitUntilLinked(
+  servers: readonly Server[],
+  expected: ExpectedLinks,
+  timeoutMs: number,
+): Promise<void> {
   const isLinked = async () => {
     const running = servers.filter(({ state }) => state === 'running');
     const missing = (await Promise.all(running.map((server) => missingLinks(server, running, expected)))).flat();
@@ -52,9 +54,10 @@ async function missingRoutes(server: Server, peers: readonly Server[], version: 
   if (peers.length === 0) return [];
   // From 2.10, a route consists of three pooled connections and one for the system account.
   const connections = isAtLeast(version, 2, 10) ? 4 : 1;
-  const { routes }: { routes: { remote_id: string }[] } = await server.monitor('/routez', 2_000);
+  const routez = (of: Server) => of.monitor('/routez', 2_000) as Promise<Routez>;
+  const { routes } = await routez(server);
   // Matched by id, because 2.9 reports no names, and a restarted server's old connections may still be listed.
-  const ids = await Promise.all(peers.map(async (peer) => (await peer.monitor('/routez', 2_000)).server_id));
+  const ids = await Promise.all(peers.map(async (peer) => (await routez(peer)).server_id));
   return peers
     .filter((_, index) => routes.filter(({ remote_id: id }) => id === ids[index]).length < connections)
     .map((peer) => `the route from ${server.name} to ${peer.name}`);
@@ -62,11 +65,11 @@ async function missingRoutes(server: Server, peers: readonly Server[], version: 
 
 async function missingGateways(server: Server, clusters: readonly string[]) {
   if (clusters.length === 0) return [];
-  const { outbound_gateways: gateways = {} } = await server.monitor('/gatewayz', 2_000);
+  const { outbound_gateways: gateways = {} } = (await server.monitor('/gatewayz', 2_000)) as Gatewayz;
   return clusters.filter((name) => !(name in gateways)).map((name) => `the gateway from ${server.name} to ${name}`);
 }
 
 async function missingHub(leaf: Server) {
-  const { leafnodes } = await leaf.monitor('/leafz', 2_000);
+  const { leafnodes } = (await leaf.monitor('/leafz', 2_000)) as Leafz;
   return leafnodes < CONNECTIONS_PER_LEAF ? [`a connection from ${leaf.name} to its hub`] : [];
 }

@@ -22,7 +22,7 @@ const LOWEST = 10_081;
 const HIGHEST = 32_000;
 
 /** Ports allocated by this process, so that concurrent clusters do not collide. */
-const given: Set<number> = new Set();
+const given = new Set<number>();
 
 /**
  * One file per port allocated by any process of this user, because a port still looks free between allocation and
@@ -96,7 +96,7 @@ export async function choosePorts(preferred: Partial<ServerPorts> = {}): Promise
 }
 
 /** Releases a port. */
-export function releasePort(port: number) {
+export function releasePort(port: number): void {
   given.delete(port);
   if (ownerOf(port) === process.pid) rmSync(claimOf(port), { force: true });
 }

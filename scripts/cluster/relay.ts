@@ -1,4 +1,5 @@
-import { connect, createServer, type Socket } from 'node:net';
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { pipeSlowly, type LineSpeed } from './slow-line.ts';
 
 /**
@@ -8,9 +9,9 @@ export class Relay {
   /** The listening port. */
   readonly port: Promise<number>;
   /** Both ends of each connection. */
-  #sockets: Set<Socket> = new Set();
+  #sockets = new Set<Socket>();
   /** The direction of the data written to each. */
-  #directions: WeakMap<Socket, 'forward' | 'back'> = new WeakMap();
+  #directions = new WeakMap<Socket, 'forward' | 'back'>();
   #isOpen = true;
   #listener;
   #target;
@@ -21,21 +22,18 @@ export class Relay {
     this.#speed = speed;
     this.#target = target;
     this.#listener = createServer({ noDelay: true }, (near) => this.#pass(near)).unref();
-    this.port = new Promise((resolve, reject) => {
-      this.#listener.once('error', reject).listen(0, '127.0.0.1', () => {
-        const address = this.#listener.address();
-        if (address !== null && typeof address === 'object') resolve(address.port);
-      });
-    });
+    this.port = once(this.#listener.listen(0, '127.0.0.1'), 'listening').then(
+      () => (this.#listener.address() as AddressInfo).port,
+    );
   }
 
   /** Closes all connections, and closes new ones immediately until `open` is called. */
-  shut() {
+  shut(): void {
     this.#isOpen = false;
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  open() {
+  open(): void {
     this.#isOpen = true;
   }
 
@@ -43,7 +41,7 @@ export class Relay {
    * Holds back, or releases, the data that the current connections carry in one direction. They stay open.
    * @param direction `forward`: to the target
    */
-  hold(direction: 'forward' | 'back', isHeld: boolean) {
+  hold(direction: 'forward' | 'back', isHeld: boolean): void {
     for (const socket of this.#sockets) {
       if (this.#directions.get(socket) !== direction) continue;
       if (!isHeld) socket.uncork();
@@ -52,13 +50,13 @@ export class Relay {
   }
 
   /** Closes all connections and sends new ones to another target, like a port forward that is re-created. */
-  leadTo(target: number) {
+  leadTo(target: number): void {
     this.#target = target;
     for (const socket of this.#sockets) socket.destroy();
   }
 
   /** Closes the relay permanently. */
-  async close() {
+  async close(): Promise<void> {
     await this.port;
     this.shut();
     await new Promise((resolve) => this.#listener.close(resolve));

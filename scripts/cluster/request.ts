@@ -3,6 +3,12 @@ import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Login } from './accounts.ts';
 
+/** What all replies of the JetStream API have in common. */
+export interface ApiReply {
+  type?: string;
+  error?: { description: string };
+}
+
 /** The request had no responders. */
 class NoResponders extends Error {}
 
@@ -12,7 +18,6 @@ class NoResponders extends Error {}
  * creation is confirmed. A request that may have been delivered is never resent.
  * @param port of the client listener on 127.0.0.1
  * @param body sent as JSON
- * @param timeoutMs defaults to 5,000
  * @returns the first reply, parsed as JSON
  */
 export async function request(
@@ -20,8 +25,8 @@ export async function request(
   login: Login,
   subject: string,
   body?: unknown,
-  timeoutMs: number = 5_000,
-): Promise<any> {
+  timeoutMs = 5_000,
+): Promise<unknown> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
     try {
@@ -33,8 +38,7 @@ export async function request(
   }
 }
 
-/** @type {typeof request} */
-function send(port, login, subject, body, timeoutMs) {
+function send(port: number, login: Login, subject: string, body: unknown, timeoutMs: number): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const inbox = `${login.inboxPrefix ?? '_INBOX'}.${randomUUID()}`;
     const payload = body === undefined ? '' : JSON.stringify(body);
@@ -51,7 +55,7 @@ function send(port, login, subject, body, timeoutMs) {
     let received = Buffer.alloc(0);
     socket.on('error', finish);
     socket.on('close', () => finish(new Error(`the server closed the connection before replying to ${subject}`)));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       const outcome = readReply(received, subject);
       if (outcome !== undefined) finish(outcome);
@@ -85,7 +89,7 @@ function readReply(received: Buffer, subject: string): Error | { reply: unknown 
       const status = /^NATS\/1\.0 (.+)/.exec(received.toString('utf8', from, bodyAt))?.[1];
       if (status?.startsWith('503')) return new NoResponders(`${subject}: no responders`);
       if (status !== undefined) return new Error(`${subject}: status ${status}`);
-      const reply = JSON.parse(received.toString('utf8', bodyAt, from + size));
+      const reply = JSON.parse(received.toString('utf8', bodyAt, from + size)) as ApiReply | null;
       if (!isRollback(reply, subject)) return { reply };
       start = from + size + 2;
     } else start = end + 2;
@@ -96,6 +100,6 @@ function readReply(received: Buffer, subject: string): Error | { reply: unknown 
  * If the assigned server refuses a new stream or consumer, the meta leader deletes the assignment. The response to that
  * deletion goes to the same inbox as the refusal, says `success`, and may arrive first.
  */
-function isRollback(reply: any, subject: string) {
-  return subject.includes('.CREATE.') && /_delete_response$/.test(reply?.type);
+function isRollback(reply: ApiReply | null, subject: string) {
+  return subject.includes('.CREATE.') && reply?.type?.endsWith('_delete_response');
 }

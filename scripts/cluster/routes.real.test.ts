@@ -6,6 +6,7 @@ import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { startCluster, type Cluster } from './cluster.ts';
+import type { Routez } from './monitoring.ts';
 import { ServerProcess } from './server-process.ts';
 import { waitFor } from './wait.ts';
 
@@ -21,9 +22,11 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
   afterAll(() => cluster.dispose());
 
   /** Matched by id, because 2.9 does not report names. */
+  const routez = (name: string) => cluster.monitor(name, '/routez') as Promise<Routez>;
+
   const routesOf = async (name: string) => {
-    const ids = await Promise.all(names.map(async (other) => (await cluster.monitor(other, '/varz')).server_id));
-    const { routes }: { routes: { remote_id: string }[] } = await cluster.monitor(name, '/routez');
+    const ids = await Promise.all(names.map(async (other) => (await routez(other)).server_id));
+    const { routes } = await routez(name);
     return names.filter((_, index) => routes.some(({ remote_id: id }) => id === ids[index]));
   };
 
@@ -82,13 +85,9 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
   test('an added server gets relays, which are removed with it', async () => {
     await cluster.add('n6');
     cluster.cutRoute('n6', 'n2');
-    await waitFor(
-      async () =>
-        (await cluster.monitor('n6', '/routez')).routes.every(
-          ({ remote_name: name }: { remote_name: string }) => name !== 'n2',
-        ),
-      { what: 'n6 is cut from n2' },
-    );
+    await waitFor(async () => (await routez('n6')).routes.every(({ remote_name: name }) => name !== 'n2'), {
+      what: 'n6 is cut from n2',
+    });
     await cluster.remove('n6');
   });
 

@@ -17,9 +17,9 @@ export interface RouteAddresses {
  */
 export class SeparateRoutes {
   /** Keyed by source and destination server. */
-  #relays: Map<string, Relay> = new Map();
+  #relays = new Map<string, Relay>();
   /** Pairs, in both orders. */
-  #cut: Set<string> = new Set();
+  #cut = new Set<string>();
   #nobody = choosePort();
 
   /**
@@ -33,39 +33,39 @@ export class SeparateRoutes {
     return { advertise: addressOf(await this.#nobody), urls };
   }
 
-  cut(a: string, b: string) {
+  cut(a: string, b: string): void {
     for (const pair of [pairOf(a, b), pairOf(b, a)]) {
       this.#cut.add(pair);
       this.#relays.get(pair)?.shut();
     }
   }
 
-  join(a: string, b: string) {
+  join(a: string, b: string): void {
     for (const pair of [pairOf(a, b), pairOf(b, a)]) {
       this.#cut.delete(pair);
       this.#relays.get(pair)?.open();
     }
   }
 
-  isCut(a: string, b: string) {
+  isCut(a: string, b: string): boolean {
     return this.#cut.has(pairOf(a, b));
   }
 
   /** Either server may have dialled a connection. */
-  hold(from: string, to: string, isHeld: boolean) {
+  hold(from: string, to: string, isHeld: boolean): void {
     this.#relays.get(pairOf(from, to))?.hold('forward', isHeld);
     this.#relays.get(pairOf(to, from))?.hold('back', isHeld);
   }
 
   /** Closes the routes of a permanently removed server. A later server of the same name starts fully connected. */
-  async forget(name: string) {
+  async forget(name: string): Promise<void> {
     for (const pair of this.#cut) if (pair.split(' ').includes(name)) this.#cut.delete(pair);
     const ended = [...this.#relays].filter(([pair]) => pair.split(' ').includes(name));
     for (const [pair] of ended) this.#relays.delete(pair);
     await Promise.all(ended.map(([, relay]) => relay.close()));
   }
 
-  async close() {
+  async close(): Promise<void> {
     await Promise.all([...this.#relays.values()].map((relay) => relay.close()));
     releasePort(await this.#nobody);
   }

@@ -4,6 +4,7 @@ import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'nod
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { followLog } from './kept-logs.ts';
+import type { Varz } from './monitoring.ts';
 import type { ServerPorts } from './ports.ts';
 import {
   ForeignProcessError,
@@ -59,7 +60,7 @@ export class ServerProcess {
    * Starts the process and waits until it responds.
    * @param onSpawned called as soon as there is a process, so that it is recorded before anything can fail
    */
-  async start(binary: string, config: string, onSpawned: () => void) {
+  async start(binary: string, config: string, onSpawned: () => void): Promise<void> {
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     writeFileSync(this.configPath, config, { mode: 0o600 });
     followLog(this.logPath);
@@ -83,14 +84,14 @@ export class ServerProcess {
   }
 
   /** Signals the process and waits until it reaches the expected state. */
-  async signal(signal: NodeJS.Signals, next: ProcessState) {
+  async signal(signal: NodeJS.Signals, next: ProcessState): Promise<void> {
     const identity = this.#runningProcess();
     signalProcess(identity, signal);
     await waitFor(() => this.state === next, { what: `${this.name} is ${next}`, intervalMs: 10 });
   }
 
   /** @returns the parsed response from the HTTP monitoring endpoint */
-  async monitor(path: string, timeoutMs: number): Promise<any> {
+  async monitor(path: string, timeoutMs: number): Promise<unknown> {
     const url = new URL(path, this.monitorUrl);
     const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) });
     if (!response.ok) throw new Error(`${this.name} answers ${path} with ${response.status}`);
@@ -98,13 +99,14 @@ export class ServerProcess {
   }
 
   /** Whether the server has finished starting. May reject until it has. */
-  protected async answers() {
+  protected async answers(): Promise<boolean> {
     // The name is compared because another cluster's server could hold the port.
-    return (await this.monitor('/varz', 2_000)).server_name === this.name && (await this.takesClients());
+    const varz = (await this.monitor('/varz', 2_000)) as Varz;
+    return varz.server_name === this.name && (await this.takesClients());
   }
 
   /** The client listener opens last. Rejects until it does. */
-  protected async takesClients() {
+  protected async takesClients(): Promise<boolean> {
     const socket = connect(this.ports.client, '127.0.0.1');
     try {
       await once(socket, 'connect', { signal: AbortSignal.timeout(2_000) });

@@ -11,7 +11,7 @@ const packetBytes = 1460;
  * One direction of a slow network path. Its queue has no limit, like a router's with too large a buffer.
  * @param speed asked for each chunk, so it may change
  */
-export function pipeSlowly(from: Socket, to: Socket, speed: () => LineSpeed) {
+export function pipeSlowly(from: Socket, to: Socket, speed: () => LineSpeed): void {
   const queue: { dueAt: number; bytes: Buffer }[] = [];
   let freeAt = 0;
   const deliver = () => {

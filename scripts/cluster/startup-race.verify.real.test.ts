@@ -35,5 +35,5 @@ test('a restarted server that the meta leader does not see is started again', as
   await cluster.start(follower);
 
   expect(existsSync(isolate)).toBe(false);
-  expect((await cluster.monitor(follower, '/varz')).cluster.name).toBe(cluster.clusterName);
+  expect(await cluster.monitor(follower, '/varz')).toHaveProperty('cluster.name', cluster.clusterName);
 }, 120_000);

@@ -17,12 +17,12 @@ export interface ClusterState {
 }
 
 /** @param dir of the cluster */
-export const stateFile = (dir: string) => join(dir, 'state.json');
+export const stateFile = (dir: string): string => join(dir, 'state.json');
 
 /** @returns undefined when there is none */
 export function readState(file: string): ClusterState | undefined {
   try {
-    return JSON.parse(readFileSync(file, 'utf8'));
+    return JSON.parse(readFileSync(file, 'utf8')) as ClusterState;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
@@ -30,7 +30,7 @@ export function readState(file: string): ClusterState | undefined {
 }
 
 /** Writes the state synchronously and atomically, so that it lists every started process even after a crash. */
-export function writeState(file: string, state: ClusterState) {
+export function writeState(file: string, state: ClusterState): void {
   writeFileSync(`${file}.new`, `${JSON.stringify(state, null, 2)}\n`, { mode: 0o600 });
   renameSync(`${file}.new`, file);
 }

@@ -12,7 +12,7 @@ export function serverVersion(binary: string): string {
 }
 
 /** @param version such as `2.15.1` */
-export function isAtLeast(version: string, major: number, minor: number) {
+export function isAtLeast(version: string, major: number, minor: number): boolean {
   const [ownMajor = 0, ownMinor = 0] = version.split('.').map(Number);
   return ownMajor > major || (ownMajor === major && ownMinor >= minor);
 }

@@ -1,5 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
+interface Limit {
+  /** What is expected, for the error message. */
+  what: string;
+  timeoutMs?: number;
+}
+
 /**
  * Polls until a condition holds. Checks never overlap.
  * @param check retried until it returns a truthy value, even if it throws
@@ -7,18 +13,7 @@ import { setTimeout as delay } from 'node:timers/promises';
  */
 export async function waitFor<T>(
   check: () => T | Promise<T>,
-  {
-    what,
-    timeoutMs = 30_000,
-    intervalMs = 50,
-  }: {
-    /** The expected condition, for the error message. */
-    what: string;
-    /** Defaults to 30,000. */
-    timeoutMs?: number;
-    /** Delay between checks; defaults to 50. */
-    intervalMs?: number;
-  },
+  { what, timeoutMs = 30_000, intervalMs = 50 }: Limit & { intervalMs?: number },
 ): Promise<NonNullable<T>> {
   const deadline = performance.now() + timeoutMs;
   let lastError: unknown;
@@ -39,18 +34,7 @@ export async function waitFor<T>(
 }
 
 /** Limits a wait that has no timeout of its own. The work itself is not stopped. */
-export function within<T>(
-  work: Promise<T>,
-  {
-    what,
-    timeoutMs = 60_000,
-  }: {
-    /** The expected outcome, for the error message. */
-    what: string;
-    /** Defaults to 60,000. */
-    timeoutMs?: number;
-  },
-): Promise<T> {
+export function within<T>(work: Promise<T>, { what, timeoutMs = 60_000 }: Limit): Promise<T> {
   // Created here, so that its stack shows the caller.
   const late = new Error(`timed out after ${timeoutMs / 1000} s waiting for: ${what}`);
   return new Promise((resolve, reject) => {

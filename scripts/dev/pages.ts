@@ -1,15 +1,10 @@
 import type { Plugin } from 'vite';
 import { demoPaths, demoRequests, type Demo } from '#scripts/serve/demo-requests.ts';
+import type { PageServer } from '#scripts/serve/page-server.ts';
 import { serveSource } from './vite-server.ts';
 
 /** The demo's page from its source. It has no security policy, because hot reload needs inline scripts. */
-export async function servePages({
-  port,
-  demo,
-}: {
-  port: number;
-  demo: Demo;
-}): ReturnType<typeof import('#scripts/serve/page-server.ts').servePages> {
+export async function servePages({ port, demo }: { port: number; demo: Demo }): Promise<PageServer> {
   const answerDemo = demoRequests(demo);
   let config: object | undefined;
   const plugin: Plugin = {

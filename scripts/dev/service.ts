@@ -19,7 +19,7 @@ const markDocuments: Plugin = {
  * built again whenever its source changes.
  */
 export async function prepareService(folder: string, port: number, onRebuilt: () => void): Promise<ServiceProgram> {
-  const [outDir, pages, ownPort] = [`${folder}/program`, `${folder}/pages`, await choosePort(undefined)];
+  const [outDir, pages, ownPort] = [`${folder}/program`, `${folder}/pages`, await choosePort()];
   // The program does not start without pages of its own build.
   mkdirSync(pages, { recursive: true });
   writeFileSync(`${pages}/index.html`, '');
@@ -35,8 +35,8 @@ async function buildAndWatch(outDir: string, onRebuilt: () => void) {
   const configFile = `${root}/vite.service.config.ts`;
   const watcher = await build({ root, configFile, logLevel: 'warn', build: { outDir, emptyOutDir: true, watch: {} } });
   if (!('on' in watcher)) throw new Error('Vite did not start to watch the service');
-  await new Promise((resolve) => {
-    let onBuilt = () => resolve(undefined);
+  await new Promise<void>((resolve) => {
+    let onBuilt: () => void = resolve;
     watcher.on('event', ({ code }) => {
       if (code !== 'BUNDLE_END') return;
       onBuilt();

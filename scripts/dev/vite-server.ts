@@ -15,8 +15,8 @@ export async function serveSource({
   port: number;
   plugin: Plugin;
   proxy?: Record<string, ProxyOptions>;
-}) {
-  const port = wanted === 0 ? await choosePort(undefined) : wanted;
+}): Promise<{ url: string; port: number; close: () => Promise<void> }> {
+  const port = wanted === 0 ? await choosePort() : wanted;
   const server = await createServer({
     root,
     mode: 'demo',

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 
 /**
  * Finds the Debian archives that this machine already uses, so that no host is hard-coded.
@@ -35,15 +35,9 @@ function fromLines(text: string) {
 
 /** @returns the archives of this machine; empty unless it is Debian-based */
 export function machineArchives(): string[] {
-  const folder = '/etc/apt/sources.list.d';
-  const names = existsSync(folder) ? readdirSync(folder).map((name) => `${folder}/${name}`) : [];
-  const files = ['/etc/apt/sources.list', ...names].filter((file) => existsSync(file));
-  return [
-    ...new Set(
-      files.flatMap((file) => {
-        if (!/\.(list|sources)$/.test(file)) return [];
-        return archiveUris(readFileSync(file, 'utf8'), file.endsWith('.sources') ? 'deb822' : 'oneLine');
-      }),
-    ),
-  ];
+  const files = globSync(['/etc/apt/sources.list', '/etc/apt/sources.list.d/*.{list,sources}']).sort();
+  const uris = files
+    .filter(existsSync)
+    .flatMap((file) => archiveUris(readFileSync(file, 'utf8'), file.endsWith('.sources') ? 'deb822' : 'oneLine'));
+  return [...new Set(uris)];
 }

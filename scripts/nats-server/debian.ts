@@ -97,7 +97,7 @@ function acceptStale(pin: DebianPin, file: string, architecture: string, say: (l
 }
 
 /** @param wanted SHA-256, hexadecimal */
-export function hasHash(file: string, wanted: string | undefined) {
+export function hasHash(file: string, wanted: string | undefined): boolean {
   return wanted !== undefined && createHash('sha256').update(readFileSync(file)).digest('hex') === wanted;
 }
 

@@ -20,6 +20,7 @@ export interface NatsServer {
   version: string;
   origin: string;
 }
+
 export interface Source {
   name: string;
   version: string;
@@ -148,7 +149,7 @@ async function fromRelease({ version, sha256 }: ReleasePin, work: string) {
   });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   const archive = `${work}/archive.tar.gz`;
-  writeFileSync(archive, Buffer.from(await response.arrayBuffer()));
+  writeFileSync(archive, await response.bytes());
   if (!hasHash(archive, wanted)) throw new Error('the archive is not the pinned one: its SHA-256 differs');
   const { code, output } = await run('tar', ['-xzf', archive, '-C', work]);
   if (code !== 0) throw new Error(output.trim());

@@ -4,15 +4,17 @@
  */
 
 export type Line = '2.15' | '2.14' | '2.12' | '2.11' | '2.10' | '2.9';
-/** `sha256` by Debian architecture. */
+
 export interface DebianPin {
   suite: string;
   version: string;
+  /** By Debian architecture. */
   sha256: Record<string, string>;
 }
-/** `sha256` by platform. */
+
 export interface ReleasePin {
   version: string;
+  /** By platform. */
   sha256: Record<string, string>;
 }
 

@@ -1,21 +1,29 @@
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { hash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { end } from '#service/http/respond.ts';
+import { end, sendJson } from '#service/http/reply.ts';
 
 export interface Demo {
   /** New at each start; the printed URL carries it in its fragment, which no browser sends. */
   code: string;
-  /**
-   * Of
-   *   the running cluster.
-   */
+  /** Of the running cluster. */
   credentials: () => { name: string; urls: string[]; logins: Record<string, object>; accounts?: object[] };
   /**
-   * Carries out a command of the panel, if one is given, and
-   *   resolves with the state of the servers and faults. Rejects with the reason if the command is refused or fails.
+   * Carries out a command of the panel, if one is given, and resolves with the state of the servers and faults. Rejects
+   * with the reason if the command is refused or fails.
    */
   panel?: (command: unknown) => Promise<object>;
 }
+
+/**
+ * @param origins of this server
+ * @param path one of `demoPaths`
+ */
+type DemoHandler = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  origins: readonly string[],
+  path: string,
+) => Promise<void>;
 
 /**
  * Wrong codes after which all requests are refused. 128 bits cannot be guessed, but there is no reason to allow
@@ -31,13 +39,9 @@ export const demoPaths = [credentialsPath, '/demo/panel'];
  * Serves the demo's credentials and its panel, only by POST from a same-origin page that knows the code. The credentials
  * never appear in a file or a query string.
  */
-export function demoRequests(demo: Demo) {
+export function demoRequests(demo: Demo): DemoHandler {
   let wrongCodes = 0;
-  /**
-   * @param origins of this server
-   * @param path one of `demoPaths`
-   */
-  return async (request: IncomingMessage, response: ServerResponse, origins: readonly string[], path: string) => {
+  return async (request, response, origins, path) => {
     if (request.method !== 'POST') return end(response, 405, 'Only POST is allowed.');
     if (!origins.includes(request.headers.origin ?? ''))
       return end(response, 403, 'Only same-origin requests are allowed.');
@@ -45,7 +49,7 @@ export function demoRequests(demo: Demo) {
     let body = '';
     request.setEncoding('utf8');
     for await (const chunk of request) {
-      body += chunk;
+      body += String(chunk);
       if (body.length > maxBodyBytes) return end(response, 413, 'The request is too long.');
     }
     if (wrongCodes >= maxWrongCodes) return end(response, 429, 'Too many wrong codes. Start the demo again.');
@@ -65,15 +69,9 @@ export function demoRequests(demo: Demo) {
   };
 }
 
-function sendJson(response: ServerResponse, value: object) {
-  response.setHeader('Content-Type', 'application/json; charset=utf-8');
-  response.setHeader('Cache-Control', 'no-store');
-  response.end(JSON.stringify(value));
-}
-
 function fieldsOf(body: string): { code?: unknown; command?: unknown } {
   try {
-    return Object(JSON.parse(body));
+    return Object(JSON.parse(body)) as object;
   } catch {
     return {};
   }
@@ -82,6 +80,5 @@ function fieldsOf(body: string): { code?: unknown; command?: unknown } {
 function isCode(given: unknown, code: string) {
   if (typeof given !== 'string') return false;
   // Hashed, because constant-time comparison requires equal lengths.
-  const [a, b] = [given, code].map((text) => createHash('sha256').update(text).digest());
-  return a !== undefined && b !== undefined && timingSafeEqual(a, b);
+  return timingSafeEqual(hash('sha256', given, 'buffer'), hash('sha256', code, 'buffer'));
 }

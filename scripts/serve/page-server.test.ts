@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request, type IncomingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { servePages } from './page-server.ts';
+import { servePages, type PageServer } from './page-server.ts';
 
 const code = 'c0de-c0de';
 const panel = vi.fn((command: unknown) =>
   command === 'impossible' ? Promise.reject(new Error('n3 is frozen')) : Promise.resolve({ command }),
 );
-let pages: Awaited<ReturnType<typeof servePages>>;
+let pages: PageServer;
 let folder: string;
 
 beforeAll(async () => {
@@ -51,7 +51,7 @@ function ask(
     const sent = request({ host: '127.0.0.1', port, path, method, headers }, (response) => {
       let text = '';
       response.setEncoding('utf8');
-      response.on('data', (chunk) => (text += chunk));
+      response.on('data', (chunk: string) => (text += chunk));
       response.on('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body: text }));
     });
     sent.on('error', reject);
@@ -149,7 +149,7 @@ describe("the demo's credentials", () => {
   test('are served to a same-origin page that knows the code', async () => {
     const reply = await ask('/demo/credentials', { method: 'POST', headers: own(), body: JSON.stringify({ code }) });
     expect(reply.status).toBe(200);
-    expect(JSON.parse(reply.body).name).toBe('C1');
+    expect(JSON.parse(reply.body)).toHaveProperty('name', 'C1');
     expect(reply.headers['cache-control']).toBe('no-store');
   });
 

@@ -1,10 +1,11 @@
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
 import { embedSetting } from '#domain/session/installation/embed-setting.ts';
 import { streamingOrigins, streamingSetting } from '#domain/session/installation/streaming-setting.ts';
 import { securityHeaders } from '#service/http/headers.ts';
-import { end, targetOf } from '#service/http/respond.ts';
+import { end, targetOf } from '#service/http/reply.ts';
 import { readBuild, sendFile } from '#service/http/static-files.ts';
 import { demoPaths, demoRequests, type Demo } from './demo-requests.ts';
 
@@ -19,6 +20,16 @@ export interface PageServerOptions {
   config?: object;
   /** The credentials and the panel of a demo cluster, served in exchange for its code. */
   demo?: Demo;
+}
+
+/** The setters exist because servers and hosts need the page's origin before they start. */
+export interface PageServer {
+  /** Without a trailing slash. */
+  url: string;
+  port: number;
+  close: () => Promise<void>;
+  setWsOrigins: (origins: readonly string[]) => void;
+  setConfig: (config: object) => void;
 }
 
 const configPath = '/config.json';
@@ -36,17 +47,8 @@ function originsIn(config: Buffer | undefined) {
   return { frameOrigins: read.output.embed.origins, streamingOrigins: streamingOrigins(read.output.streaming) };
 }
 
-/**
- * Serves the built app as a static host would, on 127.0.0.1. A foreign `Host` is rejected to prevent DNS rebinding.
- * @returns `url` has no trailing slash. The setters exist because servers and hosts need the page's origin before they start
- */
-export async function servePages(options: PageServerOptions): Promise<{
-  url: string;
-  port: number;
-  close: () => Promise<void>;
-  setWsOrigins: (origins: readonly string[]) => void;
-  setConfig: (config: object) => void;
-}> {
+/** Serves the built app as a static host would, on 127.0.0.1. A foreign `Host` is rejected to prevent DNS rebinding. */
+export async function servePages(options: PageServerOptions): Promise<PageServer> {
   let wsOrigins = options.wsOrigins;
   const answerDemo = options.demo === undefined ? undefined : demoRequests(options.demo);
   const files = readBuild(options.root);
@@ -55,7 +57,7 @@ export async function servePages(options: PageServerOptions): Promise<{
 
   // An error while handling a request fails only that request.
   const server = createServer((request, response) => {
-    answer(request, response).catch((error) => {
+    answer(request, response).catch((error: unknown) => {
       console.error(error);
       if (response.headersSent) response.destroy();
       else end(response, 500, 'The page server failed. See its terminal for details.');
@@ -84,10 +86,7 @@ export async function servePages(options: PageServerOptions): Promise<{
     sendFile(files, path, request, response);
   }
 
-  await (new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(options.port ?? 0, '127.0.0.1', resolve);
-  }) as Promise<void>);
+  await once(server.listen(options.port ?? 0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   return {
     url: `http://127.0.0.1:${port}`,

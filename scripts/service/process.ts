@@ -22,16 +22,24 @@ export interface LaunchOptions {
   env?: Record<string, string>;
 }
 
+/**
+ * Preloaded, so that the program does not outlive a killed script. A file of TypeScript would load Node's type stripping
+ * into it, which takes 14 MB and 0.1 s.
+ */
+const exitWithParent = `data:text/javascript,${encodeURIComponent(
+  "process.on('disconnect', () => process.kill(process.pid, 'SIGTERM')); process.channel?.unref();",
+)}`;
+
 const readyLine = /(?:^|"message":")Conclave is ready(?:: ((\S+)\/#\S+)\n| at (\S+)\. )/m;
 
 /** Starts the built `conclave` program and waits until it is ready. Rejects with its output if it exits instead. */
 export function launchService(args: readonly string[], options?: LaunchOptions): Promise<ServiceProcess> {
   const child = spawnProgram(args, options);
-  const exited: Promise<number | null> = new Promise((resolve) => child.once('close', resolve));
+  const exited = new Promise<number | null>((resolve) => child.once('close', resolve));
   let output = '';
   return new Promise((resolve, reject) => {
     const take = (chunk: Buffer) => {
-      output += chunk;
+      output += chunk.toString();
       const [, oneTimeAddress = '', ownUrl, url = ownUrl] = readyLine.exec(output) ?? [];
       if (url === undefined) return;
       const stop = (signal: NodeJS.Signals = 'SIGTERM') => {
@@ -54,9 +62,9 @@ export function runConclave(
 ): Promise<{ code: number | null; stdout: string; stderr: string }> {
   const child = spawnProgram(args, options);
   const printed = { stdout: '', stderr: '' };
-  child.stderr?.on('data', (chunk) => (printed.stderr += chunk));
-  child.stdout?.on('data', (chunk) => {
-    printed.stdout += chunk;
+  child.stderr?.on('data', (chunk: Buffer) => (printed.stderr += chunk.toString()));
+  child.stdout?.on('data', (chunk: Buffer) => {
+    printed.stdout += chunk.toString();
     if (printed.stdout.includes('Conclave is ready')) child.kill();
   });
   return new Promise((resolve, reject) => {
@@ -67,8 +75,7 @@ export function runConclave(
 function spawnProgram(args: readonly string[], { program = serviceProgram, env = {}, input }: LaunchOptions = {}) {
   // Playwright sets FORCE_COLOR, and Node warns on stderr if the user has set NO_COLOR too.
   const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS_|CONCLAVE_|FORCE_COLOR$)/.test(name));
-  const preload = new URL('./exit-with-parent.ts', import.meta.url).href;
-  const child = spawn(process.execPath, ['--import', preload, program, ...args], {
+  const child = spawn(process.execPath, ['--import', exitWithParent, program, ...args], {
     env: { ...Object.fromEntries(inherited), ...env },
     stdio: [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe', 'ipc'],
   });

@@ -11,6 +11,8 @@ export interface ReceivedMessage {
   redelivered: boolean;
 }
 
+type Sent = Record<'acknowledged' | 'unconfirmed', { channel: string; data: string }[]>;
+
 const received = (message: Message): ReceivedMessage => ({
   sequence: message.getSequence(),
   data: message.getRawData(),
@@ -31,13 +33,10 @@ export async function startPublisher(
     /** Defaults to `<channel> live <number>`. */
     dataOf?: (channel: string, number: number) => string;
   },
-) {
+): Promise<Sent & { stop: () => Promise<void> }> {
   const { channels, intervalMs = 10, clientId, dataOf = (channel, number) => `${channel} live ${number}` } = options;
   const client = await connectClient(system, clientId, { ackTimeout: 2_000 });
-  const sent: Record<'acknowledged' | 'unconfirmed', { channel: string; data: string }[]> = {
-    acknowledged: [],
-    unconfirmed: [],
-  };
+  const sent: Sent = { acknowledged: [], unconfirmed: [] };
   const stopping = new AbortController();
   const publishing = (async () => {
     for (let number = 1; !stopping.signal.aborted; number += 1) {
@@ -61,9 +60,8 @@ export async function startPublisher(
 }
 
 /**
- * Keeps a durable, or a member of a durable queue group, online until `close` leaves it offline.
- * @param options acknowledges
- *   every message by default
+ * Keeps a durable, or a member of a durable queue group, online until `close` leaves it offline. It acknowledges every
+ * message by default.
  */
 export async function keepDurableOnline(
   system: Reachable,
@@ -72,7 +70,7 @@ export async function keepDurableOnline(
     acknowledges = () => true,
     ...settings
   }: DurableName & { maxInFlight?: number; acknowledges?: (sequence: number) => boolean },
-) {
+): Promise<{ messages: ReceivedMessage[]; close: () => Promise<void> }> {
   const client = await connectClient(system, clientId);
   const messages: ReceivedMessage[] = [];
   await subscribe(client, settings, (message) => {

@@ -29,8 +29,8 @@ export interface StreamingOptions {
   /** Lines added at the top level. */
   extraConfig?: string;
   /**
-   * An external nats-server, with its credentials if any. The streaming servers then embed
-   *   none, and nothing listens at their `url` and `wsUrl`.
+   * An external nats-server, with its credentials if any. The streaming servers then embed none, and nothing listens
+   * at their `url` and `wsUrl`.
    */
   natsUrl?: string;
   /** False: the embedded servers do not connect to each other. */
@@ -39,10 +39,7 @@ export interface StreamingOptions {
   websocket?: boolean;
   /** Origins from which a page may connect; defaults to any. */
   allowedOrigins?: string[];
-  /**
-   * Preferred for the first server, and
-   *   incremented for the others.
-   */
+  /** Preferred for the first server, and incremented for the others. */
   ports?: Partial<ServerPorts>;
   /** For stores, configuration and logs; kept afterwards. Defaults to a temporary folder. */
   dir?: string;

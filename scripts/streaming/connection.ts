@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import stan from 'node-nats-streaming';
-import type { Stan, StanOptions, Message } from 'node-nats-streaming';
+import stan, { type Message, type Stan, type StanOptions } from 'node-nats-streaming';
 import { waitFor, within } from '#scripts/cluster/wait.ts';
 import type { StreamingServers } from './system.ts';
 
 export type Reachable = Pick<StreamingServers, 'clusterId' | 'servers' | 'user' | 'password' | 'natsUrl'> & {
   discoverPrefix?: string;
 };
+
 /** Connects the official client. It moves to another server when its own goes away. */
 export function connectClient(
   system: Reachable,
-  clientId: string = `client-${randomUUID()}`,
+  clientId = `client-${randomUUID()}`,
   options: StanOptions = {},
 ): Promise<Stan> {
   const { clusterId, natsUrl, user, password, discoverPrefix = '_STAN.discover' } = system;
@@ -34,7 +34,7 @@ export function connectClient(
 }
 
 /** Leaves the client's durables offline. */
-export async function closeClient(client: Stan) {
+export async function closeClient(client: Stan): Promise<void> {
   const closed = new Promise((resolve) => client.once('close', resolve));
   client.close();
   await within(closed, { what: 'the streaming client has closed' });
@@ -56,7 +56,7 @@ export async function withClient<T>(
 /** @returns once the server has stored the message */
 export function publishOne(client: Stan, channel: string, data: string | Uint8Array): Promise<void> {
   return new Promise((resolve, reject) => {
-    client.publish(channel, data, (error) => (error ? reject(new Error(`${channel}: ${error}`)) : resolve()));
+    client.publish(channel, data, (error) => (error ? reject(new Error(`${channel}: ${String(error)}`)) : resolve()));
   });
 }
 
@@ -73,7 +73,11 @@ export interface SubscriptionSettings {
 }
 
 /** Subscribes with manual acknowledgements. Messages are passed on only once they can be acknowledged. */
-export async function subscribe(client: Stan, settings: SubscriptionSettings, onMessage: (message: Message) => void) {
+export async function subscribe(
+  client: Stan,
+  settings: SubscriptionSettings,
+  onMessage: (message: Message) => void,
+): Promise<void> {
   const { channel, durable, queue = '', from, maxInFlight = 1_024, ackWaitSeconds = 30 } = settings;
   const options = client.subscriptionOptions().setManualAckMode(true).setMaxInFlight(maxInFlight);
   options.setAckWait(ackWaitSeconds * 1_000);
@@ -84,6 +88,6 @@ export async function subscribe(client: Stan, settings: SubscriptionSettings, on
   const ready = new Promise((resolve, reject) => {
     subscription.once('ready', resolve).on('error', reject).on('timeout', reject);
   });
-  subscription.on('message', (message) => void ready.then(() => onMessage(message)));
+  subscription.on('message', (message: Message) => void ready.then(() => onMessage(message)));
   await ready;
 }

@@ -21,7 +21,7 @@ export function publishMany(
   channel: string,
   count: number,
   dataOf: (number: number) => string | Uint8Array = (number) => `${channel} ${number}`,
-) {
+): Promise<void> {
   return withClient(system, undefined, async (client) => {
     let sent = 0;
     const lane = async () => {
@@ -46,7 +46,7 @@ export async function leaveDurable(
     clientId,
     ...name
   }: DurableName & { lastSent: number; unacknowledged?: readonly number[] },
-) {
+): Promise<void> {
   const held = new Set([...unacknowledged, lastSent]);
   let highest = 0;
   const visit = (maxInFlight: number, kept: ReadonlySet<number>) =>

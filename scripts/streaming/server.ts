@@ -24,6 +24,11 @@ export interface StreamingServerInfo {
   logPath: string;
 }
 
+interface Serverz {
+  state: string;
+  cluster_id: string;
+}
+
 /** One nats-streaming-server. */
 export class StreamingServer extends ServerProcess {
   readonly role: StreamingRole;
@@ -42,14 +47,14 @@ export class StreamingServer extends ServerProcess {
     return { name, state, pid, ...urls, storeDir: this.role.store, configPath, logPath };
   }
 
-  async serves() {
+  async serves(): Promise<boolean> {
     if (this.state !== 'running') return false;
-    const { state, cluster_id: clusterId } = await this.monitor('/streaming/serverz', 2_000);
+    const { state, cluster_id: clusterId } = (await this.monitor('/streaming/serverz', 2_000)) as Serverz;
     // Until it has started, every server reports STANDALONE without a cluster id.
     return state === 'FT_ACTIVE' || (state === 'STANDALONE' && clusterId !== '');
   }
 
-  protected override async answers() {
+  protected override async answers(): Promise<boolean> {
     await this.monitor('/streaming/serverz', 2_000);
     return !this.#embedsNats || this.takesClients();
   }

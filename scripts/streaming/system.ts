@@ -2,15 +2,16 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
-import { endLeftOvers, startGuardian } from '#scripts/cluster/guardian.ts';
+import { endLeftOvers, startGuardian, type Guardian } from '#scripts/cluster/guardian.ts';
+import type { Routez } from '#scripts/cluster/monitoring.ts';
 import { choosePorts, countedUp, releasePort } from '#scripts/cluster/ports.ts';
 import { stateFile, writeState } from '#scripts/cluster/state.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { streamingConfig, type StreamingOptions } from './config.ts';
-import { StreamingServer, type StreamingRole } from './server.ts';
+import { StreamingServer, type StreamingRole, type StreamingServerInfo } from './server.ts';
 
 /** `store` is relative to the system's folder. */
-export type Member = StreamingRole & { name: string };
+type Member = StreamingRole & { name: string };
 
 const newPassword = () => `p${randomBytes(12).toString('hex')}`;
 
@@ -20,7 +21,7 @@ export class StreamingServers {
   readonly discoverPrefix: string;
   readonly natsUrl: string | undefined;
   readonly dir: string;
-  #guardian: ReturnType<typeof startGuardian> | undefined;
+  #guardian: Guardian | undefined;
   #servers: StreamingServer[] = [];
   #options;
   #passwords = { streaming: newPassword(), console: newPassword() };
@@ -36,16 +37,16 @@ export class StreamingServers {
     this.dir = options.dir === undefined ? makeTemporaryFolder() : resolve(options.dir);
   }
 
-  get servers() {
+  get servers(): StreamingServerInfo[] {
     return this.#servers.map((server) => server.info);
   }
 
-  server(name: string) {
+  server(name: string): StreamingServerInfo {
     return this.#find(name).info;
   }
 
   /** Starts the first server of each store, and the standbys once those serve. */
-  async open(members: readonly Member[]) {
+  async open(members: readonly Member[]): Promise<void> {
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     await endLeftOvers(this.dir);
     this.#guardian = startGuardian(this.dir, this.#options.dir === undefined ? 'remove' : 'keep');
@@ -69,7 +70,9 @@ export class StreamingServers {
       async () => {
         const running = this.#servers.filter(({ state }) => state === 'running');
         if (this.natsUrl === undefined && this.#options.routes !== false) {
-          const routes = await Promise.all(running.map((server) => server.monitor('/routez', 2_000)));
+          const routes = await Promise.all(
+            running.map((server) => server.monitor('/routez', 2_000) as Promise<Routez>),
+          );
           if (routes.some(({ num_routes: count }) => count < running.length - 1)) return undefined;
         }
         const serves = await Promise.all(running.map((server) => server.serves()));
@@ -85,33 +88,33 @@ export class StreamingServers {
    * @param path such as `/streaming/channelsz?subs=1`
    * @returns the parsed response of the monitoring port
    */
-  monitor(name: string, path: string): Promise<any> {
+  monitor(name: string, path: string): Promise<unknown> {
     return this.#find(name).monitor(path, 10_000);
   }
 
   /** SIGKILL. */
-  async kill(name: string) {
+  async kill(name: string): Promise<void> {
     await this.#find(name).signal('SIGKILL', 'stopped');
   }
 
   /** SIGTERM, as an operator would send. */
-  async stop(name: string) {
+  async stop(name: string): Promise<void> {
     if (this.#find(name).state === 'frozen') throw new Error(`${name} is frozen: thaw it first, or kill it`);
     await this.#find(name).signal('SIGTERM', 'stopped');
   }
 
   /** SIGSTOP: an active server keeps the lock of its store, so no standby takes over. */
-  async freeze(name: string) {
+  async freeze(name: string): Promise<void> {
     await this.#find(name).signal('SIGSTOP', 'frozen');
   }
 
   /** SIGCONT. */
-  async resume(name: string) {
+  async resume(name: string): Promise<void> {
     await this.#find(name).signal('SIGCONT', 'running');
   }
 
   /** Starts a stopped or killed server with its existing store. */
-  async start(name: string) {
+  async start(name: string): Promise<void> {
     const server = this.#find(name);
     if (server.state !== 'stopped') throw new Error(`${name} is ${server.state} already`);
     const options = this.#options;
@@ -120,7 +123,7 @@ export class StreamingServers {
   }
 
   /** Stops every server. A temporary folder is removed; a folder given by the caller is kept. */
-  async dispose() {
+  async dispose(): Promise<void> {
     if (this.#options.dir !== undefined) {
       // Gracefully, because the stores are kept. The guardian kills whatever is left.
       const running = this.#servers.filter(({ state }) => state === 'running');
@@ -133,8 +136,7 @@ export class StreamingServers {
   }
 
   #byStore() {
-    const stores = new Set(this.#servers.map(({ role }) => role.store));
-    return [...stores].map((store) => this.#servers.filter(({ role }) => role.store === store));
+    return [...Map.groupBy(this.#servers, ({ role }) => role.store).values()];
   }
 
   #find(name: string) {
@@ -169,7 +171,7 @@ export function startStreamingGroup({
   group = 'ft',
   separateStores = false,
   ...options
-}: StreamingOptions & GroupOptions) {
+}: StreamingOptions & GroupOptions): Promise<StreamingServers> {
   const members = Array.from({ length: size }, (_, index) => ({
     name: `stan-${index + 1}`,
     store: separateStores ? `store-${index + 1}` : 'store',
@@ -187,7 +189,7 @@ export function startStreamingPartitions({
   partitions,
   size = 1,
   ...options
-}: StreamingOptions & { partitions: Record<string, readonly string[]>; size?: number }) {
+}: StreamingOptions & { partitions: Record<string, readonly string[]>; size?: number }): Promise<StreamingServers> {
   const members = Object.entries(partitions).flatMap(([name, patterns]) =>
     Array.from({ length: size }, (_, index) => ({
       name: size === 1 ? name : `${name}-${index + 1}`,

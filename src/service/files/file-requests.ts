@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import type { Remote } from '#service/clusters/calls.ts';
-import { end } from '#service/http/respond.ts';
+import { end } from '#service/http/reply.ts';
 import { errorCode, unlessMissing } from '#service/state/files.ts';
 import type { FileCalls } from './file-calls.ts';
 

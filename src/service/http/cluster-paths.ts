@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServedClusters } from '#service/served-cluster.ts';
 import { splitPath } from './place.ts';
-import { targetOf } from './respond.ts';
+import { targetOf } from './reply.ts';
 import type { RouteDeps } from './routes.ts';
 import { sendFile } from './static-files.ts';
 

@@ -3,24 +3,22 @@ export const framePath = '/embed.html';
 /** The only file that other origins can read. */
 export const sdkPath = '/conclave-embed.js';
 
+interface AllowedOrigins {
+  /** Such as `ws://127.0.0.1:8080`. */
+  readonly wsOrigins: readonly string[];
+  /** The WebSocket and monitoring ports of `streaming`. */
+  readonly streamingOrigins?: readonly string[];
+  /** From `embed.origins`. */
+  readonly frameOrigins?: readonly string[];
+}
+
 /**
  * Headers for every response, including errors and especially worker files: a worker does not inherit its page's policy
  * but uses the one it was served with.
  * @param path of the file, from the root of the pages
  */
 export function securityHeaders(
-  {
-    wsOrigins,
-    streamingOrigins = [],
-    frameOrigins = [],
-  }: {
-    /** Such as `ws://127.0.0.1:8080`. */
-    wsOrigins: readonly string[];
-    /** The WebSocket and monitoring ports of `streaming`. */
-    streamingOrigins?: readonly string[];
-    /** From `embed.origins`. */
-    frameOrigins?: readonly string[];
-  },
+  { wsOrigins, streamingOrigins = [], frameOrigins = [] }: AllowedOrigins,
   path: string | null = null,
 ): Record<string, string> {
   const frameAncestors = path === framePath ? frameOrigins : [];

@@ -3,7 +3,7 @@ import { goneHeader } from '#domain/session/installation/served-clusters.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { HttpRefusal } from '#service/access/admission.ts';
 import type { ServedCluster, ServedClusters } from '#service/served-cluster.ts';
-import { targetOf } from './respond.ts';
+import { targetOf } from './reply.ts';
 
 /** What a request is for. */
 export interface Place {

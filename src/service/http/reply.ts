@@ -1,6 +1,17 @@
-import type { ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { HttpRefusal } from '#service/access/admission.ts';
-import { end } from './respond.ts';
+
+/** @returns its path and query; `undefined` if they cannot be parsed, such as `//` */
+export function targetOf({ url = '/' }: IncomingMessage): URL | undefined {
+  return URL.parse(url, 'http://page') ?? undefined;
+}
+
+export function end(response: ServerResponse, status: number, text: string): void {
+  response.statusCode = status;
+  response.setHeader('Content-Type', 'text/plain; charset=utf-8');
+  response.setHeader('Cache-Control', 'no-store');
+  response.end(`${text}\n`);
+}
 
 export function send(response: ServerResponse, type: string, body: string, status = 200): void {
   response.writeHead(status, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(body);

@@ -20,8 +20,7 @@ import { serveOutsideClusters } from './cluster-paths.ts';
 import { securityHeaders } from './headers.ts';
 import type { PageSockets } from './page-sockets.ts';
 import { placeOf, type HttpCall } from './place.ts';
-import { redirect, refuse, send, sendJson } from './reply.ts';
-import { end } from './respond.ts';
+import { end, redirect, refuse, send, sendJson } from './reply.ts';
 import { serveSession } from './session-route.ts';
 import { sendFile } from './static-files.ts';
 

@@ -10,8 +10,7 @@ import type { ServedClusters } from '#service/served-cluster.ts';
 import { parseJson } from '#service/state/json-file.ts';
 import type { PageSockets } from './page-sockets.ts';
 import type { HttpCall } from './place.ts';
-import { refuse } from './reply.ts';
-import { end } from './respond.ts';
+import { end, refuse } from './reply.ts';
 
 const maxProofBytes = 1024;
 /** Anyone can start such a request, so it may not hold its connection for long (ms). */

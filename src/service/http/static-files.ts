@@ -1,11 +1,10 @@
-// JavaScript, because the demo's page server uses this file without a build.
 import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { end } from './respond.ts';
+import { end } from './reply.ts';
 
-const types = {
+const types: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -18,7 +17,7 @@ const types = {
   '.txt': 'text/plain; charset=utf-8',
   '.ts': 'text/plain; charset=utf-8',
   '.sri': 'text/plain; charset=utf-8',
-} as Record<string, string>;
+};
 const compressible = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt']);
 
 /**
@@ -27,7 +26,7 @@ const compressible = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt']);
  * @returns by URL path
  */
 export function readBuild(root: string, prefix = ''): Map<string, Buffer> {
-  const files: Map<string, Buffer> = new Map();
+  const files = new Map<string, Buffer>();
   for (const entry of readdirSync(root, { withFileTypes: true })) {
     if (entry.name.startsWith('.')) continue;
     const [file, path] = [join(root, entry.name), `${prefix}/${entry.name}`];
@@ -37,14 +36,14 @@ export function readBuild(root: string, prefix = ''): Map<string, Buffer> {
   return files;
 }
 
-const compressed: WeakMap<Buffer, Buffer> = new WeakMap();
+const compressed = new WeakMap<Buffer, Buffer>();
 
 export function sendFile(
   files: ReadonlyMap<string, Buffer>,
   path: string,
   request: IncomingMessage,
   response: ServerResponse,
-) {
+): void {
   if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is allowed.');
   const name = path === '/' ? '/index.html' : path;
   let body = files.get(name);
@@ -53,11 +52,9 @@ export function sendFile(
   response.setHeader('Cache-Control', name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache');
   if (compressible.has(extname(name))) {
     response.setHeader('Vary', 'Accept-Encoding');
-    if (/\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))) {
+    if (/\bgzip\b/.test(request.headers['accept-encoding'] ?? '')) {
       response.setHeader('Content-Encoding', 'gzip');
-      const zipped = compressed.get(body) ?? gzipSync(body);
-      compressed.set(body, zipped);
-      body = zipped;
+      body = compressed.getOrInsertComputed(body, (plain) => gzipSync(plain));
     }
   }
   response.setHeader('Content-Length', body.length);

@@ -1,4 +1,3 @@
-// JavaScript, because the demo's page server uses this file without a build.
 import * as v from 'valibot';
 
 /** The setting `embed` of `config.json`. */

@@ -1,4 +1,3 @@
-// JavaScript, because the demo's page server uses this file without a build.
 import * as v from 'valibot';
 import type { StreamingAddress } from './streaming-address.ts';
 
@@ -29,7 +28,7 @@ export const streamingSetting = v.pipe(
 );
 
 /** What a page's policy must allow for these systems. */
-export function streamingOrigins(systems: readonly StreamingAddress[]) {
+export function streamingOrigins(systems: readonly StreamingAddress[]): string[] {
   return [
     ...new Set(systems.flatMap(({ urls, monitors }) => [...urls, ...monitors]).map((url) => new URL(url).origin)),
   ];
