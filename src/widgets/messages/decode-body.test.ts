@@ -3,7 +3,7 @@ import { encode as encodeCbor } from 'cborg';
 import { describe, expect, it } from 'vitest';
 import type { BodyLine } from '#domain/messages/bodies/lines.ts';
 import { isCompleteMessagePack } from '#domain/messages/bodies/message-pack.ts';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { decodeBodyLines } from './decode-body.ts';
 
 const values = (lines: readonly BodyLine[] | null) =>
@@ -50,27 +50,19 @@ describe('a structured payload', () => {
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(100_000_000);
   });
 
-  it('in MessagePack is recognised whatever it contains', async () => {
-    const anything = fc.anything({ withDate: true, withTypedArray: false, withNullPrototype: false });
-    await fc.assert(
-      fc.property(anything, async (value) => {
-        let body: Uint8Array;
-        try {
-          body = encodePack(value);
-        } catch {
-          return;
-        }
-        expect(isCompleteMessagePack(body)).toBe(true);
-        await decodeBodyLines('msgpack', body);
-      }),
-    );
+  const anything = fc.anything({ withDate: true, withTypedArray: false, withNullPrototype: false });
+  test.prop([anything])('in MessagePack is recognised whatever it contains', async (value) => {
+    let body: Uint8Array;
+    try {
+      body = encodePack(value);
+    } catch {
+      return;
+    }
+    expect(isCompleteMessagePack(body)).toBe(true);
+    await decodeBodyLines('msgpack', body);
   });
 
-  it('of arbitrary bytes never throws', async () => {
-    await fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), async (body) => {
-        for (const form of ['json', 'msgpack', 'cbor'] as const) await decodeBodyLines(form, body);
-      }),
-    );
+  test.prop([fc.uint8Array({ maxLength: 200 })])('of arbitrary bytes never throws', async (body) => {
+    for (const form of ['json', 'msgpack', 'cbor'] as const) await decodeBodyLines(form, body);
   });
 });

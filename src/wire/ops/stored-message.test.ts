@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { bytes } from '#wire/fixtures/fixtures.ts';
 import { readHeaderBlock, storedMessageReply } from './stored-message.ts';
 
@@ -97,7 +97,7 @@ describe('a header block', () => {
     });
   });
 
-  it('of arbitrary bytes never throws', async () => {
-    await fc.assert(fc.property(fc.uint8Array(), (any) => void readHeaderBlock(any)));
+  test.prop([fc.uint8Array()])('of arbitrary bytes never throws', (any) => {
+    readHeaderBlock(any);
   });
 });

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { describe, expect } from 'vitest';
+import { fc, test } from '#testing/property.ts';
 import { TestTopology, type TestLink, type TestServer } from '#testing/topology.ts';
 import { toStaleTopology } from './stale-topology.ts';
 import { linkTallyOf } from './tally.ts';
@@ -50,98 +50,73 @@ const withOrder = topology.chain((made) =>
 );
 
 describe('for any server reports', () => {
-  it('order and repetition make no difference', async () => {
-    await fc.assert(
-      fc.property(withOrder, ({ made, order }) => {
-        const straight = made.model();
-        expect(made.model(1000, order)).toEqual(straight);
-        expect(made.model(1000, [...order, ...order.toReversed()])).toEqual(straight);
-      }),
-    );
+  test.prop([withOrder])('order and repetition make no difference', ({ made, order }) => {
+    const straight = made.model();
+    expect(made.model(1000, order)).toEqual(straight);
+    expect(made.model(1000, [...order, ...order.toReversed()])).toEqual(straight);
   });
 
-  it("each link's state follows from its two ends, and none is healthy without a report", async () => {
-    await fc.assert(
-      fc.property(topology, (made) => {
-        for (const { endStatuses: words, state, mark, kind } of made.model().links) {
-          const listed = words.filter((word) => word === 'listed').length;
-          const absent = words.filter((word) => word === 'absent').length;
-          expect(state === 'both').toBe(listed === 2);
-          expect(state === 'oneWay').toBe(listed === 1 && absent === 1);
-          if (kind === 'route') expect(state === 'missing').toBe(absent === 2);
-          if (mark === 'ok') expect(listed).toBeGreaterThan(0);
-          if (words.every((word) => word === 'silent' || word === 'untold')) expect(state).toBe('unknown');
-        }
-      }),
-    );
+  test.prop([topology])("each link's state follows from its two ends, and none is healthy without a report", (made) => {
+    for (const { endStatuses: words, state, mark, kind } of made.model().links) {
+      const listed = words.filter((word) => word === 'listed').length;
+      const absent = words.filter((word) => word === 'absent').length;
+      expect(state === 'both').toBe(listed === 2);
+      expect(state === 'oneWay').toBe(listed === 1 && absent === 1);
+      if (kind === 'route') expect(state === 'missing').toBe(absent === 2);
+      if (mark === 'ok') expect(listed).toBeGreaterThan(0);
+      if (words.every((word) => word === 'silent' || word === 'untold')) expect(state).toBe('unknown');
+    }
   });
 
-  it('reports from unresponsive servers are ignored', async () => {
-    await fc.assert(
-      fc.property(topology, (made) => {
-        const responding = new Set(
-          made.servers.filter((server) => server.presence === 'answering').map(({ name }) => name),
-        );
-        for (const { from, to, endStatuses: words } of made.model().links) {
-          if (words[0] === 'listed' || words[0] === 'absent') expect(responding).toContain(from);
-          if (to !== null && (words[1] === 'listed' || words[1] === 'absent')) expect(responding).toContain(to);
-        }
-      }),
+  test.prop([topology])('reports from unresponsive servers are ignored', (made) => {
+    const responding = new Set(
+      made.servers.filter((server) => server.presence === 'answering').map(({ name }) => name),
     );
+    for (const { from, to, endStatuses: words } of made.model().links) {
+      if (words[0] === 'listed' || words[0] === 'absent') expect(responding).toContain(from);
+      if (to !== null && (words[1] === 'listed' || words[1] === 'absent')) expect(responding).toContain(to);
+    }
   });
 
-  it('each pair in a cluster has one link, each key is unique, and each server appears once', async () => {
-    await fc.assert(
-      fc.property(topology, (made) => {
-        const { links, servers, clusters } = made.model();
-        expect(new Set(links.map(({ key }) => key)).size).toBe(links.length);
-        expect(new Set(servers.map(({ name }) => name)).size).toBe(servers.length);
-        expect(clusters.flatMap((cluster) => cluster.servers)).toEqual(servers.map(({ name }) => name));
-        const pairs = clusters.reduce(
-          (sum, { name, servers: { length } }) => sum + (name === null ? 0 : (length * (length - 1)) / 2),
-          0,
-        );
-        expect(links.filter(({ kind }) => kind === 'route')).toHaveLength(pairs);
-      }),
-    );
+  test.prop([topology])(
+    'each pair in a cluster has one link, each key is unique, and each server appears once',
+    (made) => {
+      const { links, servers, clusters } = made.model();
+      expect(new Set(links.map(({ key }) => key)).size).toBe(links.length);
+      expect(new Set(servers.map(({ name }) => name)).size).toBe(servers.length);
+      expect(clusters.flatMap((cluster) => cluster.servers)).toEqual(servers.map(({ name }) => name));
+      const pairs = clusters.reduce(
+        (sum, { name, servers: { length } }) => sum + (name === null ? 0 : (length * (length - 1)) / 2),
+        0,
+      );
+      expect(links.filter(({ kind }) => kind === 'route')).toHaveLength(pairs);
+    },
+  );
+
+  test.prop([topology])('the states of a tally add up to its links', (made) => {
+    const { links } = made.model();
+    const { of, states, up } = linkTallyOf(links);
+    expect(Object.values(states).reduce((sum, count) => sum + count, 0)).toBe(of);
+    expect(up === null).toBe(of > 0 && states.unknown === of);
+    expect(up ?? 0).toBeGreaterThanOrEqual(states.both);
   });
 
-  it('the states of a tally add up to its links', async () => {
-    await fc.assert(
-      fc.property(topology, (made) => {
-        const { links } = made.model();
-        const { of, states, up } = linkTallyOf(links);
-        expect(Object.values(states).reduce((sum, count) => sum + count, 0)).toBe(of);
-        expect(up === null).toBe(of > 0 && states.unknown === of);
-        expect(up ?? 0).toBeGreaterThanOrEqual(states.both);
-      }),
-    );
+  test.prop([topology])('an unchanged model keeps its identity, as do unchanged links in a changed one', (made) => {
+    const before = made.model();
+    expect(made.model(1000, made.words(), before)).toBe(before);
+    const after = made.server('b1', { presence: 'silent' }).model(1000, made.words(), before);
+    const known = new Map(before.links.map((link) => [link.key, link]));
+    for (const link of after.links) {
+      const same = known.get(link.key);
+      if (same !== undefined && JSON.stringify(same) === JSON.stringify(link)) expect(link).toBe(same);
+    }
   });
 
-  it('an unchanged model keeps its identity, as do unchanged links in a changed one', async () => {
-    await fc.assert(
-      fc.property(topology, (made) => {
-        const before = made.model();
-        expect(made.model(1000, made.words(), before)).toBe(before);
-        const after = made.server('b1', { presence: 'silent' }).model(1000, made.words(), before);
-        const known = new Map(before.links.map((link) => [link.key, link]));
-        for (const link of after.links) {
-          const same = known.get(link.key);
-          if (same !== undefined && JSON.stringify(same) === JSON.stringify(link)) expect(link).toBe(same);
-        }
-      }),
-    );
-  });
-
-  it('everything is unknown once updates stop', async () => {
-    await fc.assert(
-      fc.property(topology, (made) => {
-        const { links, servers } = toStaleTopology(made.model());
-        for (const { mark, state, rtt: measured } of links)
-          expect([mark, state, measured]).toEqual(['unknown', 'unknown', null]);
-        for (const { mark, presence: kept } of servers)
-          expect([mark, kept?.kind ?? 'unknown']).toEqual(['unknown', 'unknown']);
-      }),
-    );
+  test.prop([topology])('everything is unknown once updates stop', (made) => {
+    const { links, servers } = toStaleTopology(made.model());
+    for (const { mark, state, rtt: measured } of links)
+      expect([mark, state, measured]).toEqual(['unknown', 'unknown', null]);
+    for (const { mark, presence: kept } of servers)
+      expect([mark, kept?.kind ?? 'unknown']).toEqual(['unknown', 'unknown']);
   });
 });

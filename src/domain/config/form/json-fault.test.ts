@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, tries } from '#testing/property.ts';
+import { fc, test, tries } from '#testing/property.ts';
 import { jsonFault } from './json-fault.ts';
 
 describe('locating a JSON syntax error', () => {
@@ -25,19 +25,14 @@ describe('locating a JSON syntax error', () => {
     expect(jsonFault(text)).toEqual({ line, column, found });
   });
 
-  it('finds an error exactly when the parser does', async () => {
-    const broken = fc
-      .tuple(fc.json(), fc.nat(), fc.constantFrom('', ',', '}', '"', 'x', '\n', '\\'))
-      .map(([text, at, put]) => {
-        const place = at % (text.length + 1);
-        return text.slice(0, place) + put + text.slice(place + 1);
-      });
-    await fc.assert(
-      fc.property(fc.oneof(fc.json(), broken), (text) => {
-        expect(jsonFault(text) === null).toBe(parses(text));
-      }),
-      tries(2_000),
-    );
+  const broken = fc
+    .tuple(fc.json(), fc.nat(), fc.constantFrom('', ',', '}', '"', 'x', '\n', '\\'))
+    .map(([text, at, put]) => {
+      const place = at % (text.length + 1);
+      return text.slice(0, place) + put + text.slice(place + 1);
+    });
+  test.prop([fc.oneof(fc.json(), broken)], tries(2_000))('finds an error exactly when the parser does', (text) => {
+    expect(jsonFault(text) === null).toBe(parses(text));
   });
 
   it('does not overflow the stack on a text of only brackets', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { count } from '#domain/base/count.ts';
 import { wordsOf } from './draft.ts';
 import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseTimestamp } from './units.ts';
@@ -44,12 +44,11 @@ describe('parsing sizes', () => {
     expect(value(parseBytes(text))).toBe(fault);
   });
 
-  it('round-trips a formatted size exactly', async () => {
-    await fc.assert(
-      fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n }), (bytes) => {
-        expect(value(parseBytes(bytesText(count(bytes))))).toBe(count(bytes));
-      }),
-    );
+  test.prop([fc.bigInt({ min: 0n, max: 2n ** 63n })])('round-trips a formatted size exactly', (bytes) => {
+    expect(value(parseBytes(bytesText(count(bytes))))).toBe(count(bytes));
+  });
+
+  it('takes the largest unit that fits exactly', () => {
     expect(bytesText(10_737_418_240)).toBe('10GiB');
     expect(bytesText(1000)).toBe('1000');
   });
@@ -128,12 +127,11 @@ describe('parsing durations', () => {
     expect(wordsOf('1 second, 10 s;1m 2m ')).toEqual(['1 second', '10 s', '1m', '2m']);
   });
 
-  it('formats a duration in its largest exact unit and round-trips it', async () => {
-    await fc.assert(
-      fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n }), (ns) => {
-        expect(value(parseDuration(durationText(count(ns))))).toBe(count(ns));
-      }),
-    );
+  test.prop([fc.bigInt({ min: 0n, max: 2n ** 63n })])('round-trips a formatted duration exactly', (ns) => {
+    expect(value(parseDuration(durationText(count(ns))))).toBe(count(ns));
+  });
+
+  it('takes the largest unit that fits exactly', () => {
     expect(durationText(129_600_000_000_000)).toBe('36h');
     expect(durationText(2_592_000_000_000_000)).toBe('30d');
     expect(durationText(5_400_000_000_000)).toBe('90m');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { likelyFormats } from './body-format.ts';
 import { detectCompression } from './compression.ts';
 import { hexRow, hexRows } from './hex.ts';
@@ -65,17 +65,16 @@ describe('a body preview', () => {
     expect(previewOf(of(0xff, 0x00))).toEqual({ kind: 'bytes', hex: 'ff 00', cut: false });
   });
 
-  it('is produced for any bytes without throwing', async () => {
-    await fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 400 }), fc.string(), (body, type) => {
-        previewOf(body);
-        detectCompression(body, type);
-        zstdFrame(body);
-        expect([...zstdParts(body, 2 ** 32)].every((end) => end <= body.length)).toBe(true);
-        expect(likelyFormats(body, type).length).toBeGreaterThan(0);
-      }),
-    );
-  });
+  test.prop([fc.uint8Array({ maxLength: 400 }), fc.string()])(
+    'is produced for any bytes without throwing',
+    (body, type) => {
+      previewOf(body);
+      detectCompression(body, type);
+      zstdFrame(body);
+      expect([...zstdParts(body, 2 ** 32)].every((end) => end <= body.length)).toBe(true);
+      expect(likelyFormats(body, type).length).toBeGreaterThan(0);
+    },
+  );
 });
 
 describe('the format of a body', () => {
@@ -108,14 +107,10 @@ describe('the compression of a body', () => {
 });
 
 describe('the lines of a JSON document', () => {
-  it('represent the same value as the text', async () => {
-    await fc.assert(
-      fc.property(fc.json(), (text) => {
-        const lines = jsonLines(text);
-        expect(lines).not.toBeNull();
-        expect(JSON.parse(written(lines ?? []))).toEqual(JSON.parse(text));
-      }),
-    );
+  test.prop([fc.json()])('represent the same value as the text', (text) => {
+    const lines = jsonLines(text);
+    expect(lines).not.toBeNull();
+    expect(JSON.parse(written(lines ?? []))).toEqual(JSON.parse(text));
   });
 
   it('keep every digit and every duplicate key', () => {

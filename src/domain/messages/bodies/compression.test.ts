@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { detectCompression } from './compression.ts';
 
 const of = (...values: number[]) => new Uint8Array(values);
@@ -56,12 +56,11 @@ describe('compression detection', () => {
     expect(taken.every(([method = 0]) => (method & 15) === 8 && method <= 0x78)).toBe(true);
   });
 
-  it('returns a known compression or null for any bytes and header', async () => {
-    const packings = ['gzip', 'zlib', 'zstd', 'snappy', 's2', 'lz4', null];
-    await fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 40 }), fc.string(), (body, encoding) => {
-        expect(packings).toContain(detectCompression(body, encoding));
-      }),
-    );
-  });
+  const packings = ['gzip', 'zlib', 'zstd', 'snappy', 's2', 'lz4', null];
+  test.prop([fc.uint8Array({ maxLength: 40 }), fc.string()])(
+    'returns a known compression or null for any bytes and header',
+    (body, encoding) => {
+      expect(packings).toContain(detectCompression(body, encoding));
+    },
+  );
 });

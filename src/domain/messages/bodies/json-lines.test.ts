@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, tries } from '#testing/property.ts';
+import { fc, test, tries } from '#testing/property.ts';
 import { jsonLines } from './json-lines.ts';
 
 /** Keys and values in display order. */
@@ -67,20 +67,18 @@ describe('the lines of a JSON document', () => {
     expect(jsonLines(`[${' '.repeat(3_900_000)}]`)).toHaveLength(2);
   });
 
-  it('are produced exactly when the text is valid JSON', async () => {
-    const chunks = fc.constantFrom('{', '}', '[', ']', ',', ':', '"', '\\', '"a"', '1', '-', 'e', 'true', 'null', ' ');
-    await fc.assert(
-      fc.property(fc.array(chunks, { maxLength: 12 }), (parts) => {
-        const text = parts.join('');
-        let isJson = true;
-        try {
-          JSON.parse(text);
-        } catch {
-          isJson = false;
-        }
-        expect(jsonLines(text) !== null).toBe(isJson);
-      }),
-      tries(2_000),
-    );
-  });
+  const chunks = fc.constantFrom('{', '}', '[', ']', ',', ':', '"', '\\', '"a"', '1', '-', 'e', 'true', 'null', ' ');
+  test.prop([fc.array(chunks, { maxLength: 12 })], tries(2_000))(
+    'are produced exactly when the text is valid JSON',
+    (parts) => {
+      const text = parts.join('');
+      let isJson = true;
+      try {
+        JSON.parse(text);
+      } catch {
+        isJson = false;
+      }
+      expect(jsonLines(text) !== null).toBe(isJson);
+    },
+  );
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { jsonLines } from './json-lines.ts';
 import { initialFolds, LineWriter, TooLarge, visibleLines, type BodyLine } from './lines.ts';
 import { valueLines } from './value-lines.ts';
@@ -9,21 +9,20 @@ const openings = (lines: readonly BodyLine[]) =>
 const nested = (depth: number) => `${'['.repeat(depth)}${']'.repeat(depth)}`;
 
 describe('the lines of a value', () => {
-  it('close each bracket at the same depth and have the right number of children', async () => {
-    await fc.assert(
-      fc.property(fc.json({ maxDepth: 6 }), (text) => {
-        const lines = jsonLines(text) ?? [];
-        for (const { index, close, size, bracket } of openings(lines)) {
-          const inner = lines.slice(index + 1, close);
-          expect(lines[close]?.content).toEqual({ kind: 'close', bracket: bracket === '{' ? '}' : ']' });
-          expect(lines[close]?.depth).toBe(lines[index]?.depth);
-          const depth = (lines[index]?.depth ?? 0) + 1;
-          expect(inner.filter((line) => line.depth === depth && line.content.kind !== 'close')).toHaveLength(size);
-          expect(inner.every((line) => line.depth >= depth)).toBe(true);
-        }
-      }),
-    );
-  });
+  test.prop([fc.json({ maxDepth: 6 })])(
+    'close each bracket at the same depth and have the right number of children',
+    (text) => {
+      const lines = jsonLines(text) ?? [];
+      for (const { index, close, size, bracket } of openings(lines)) {
+        const inner = lines.slice(index + 1, close);
+        expect(lines[close]?.content).toEqual({ kind: 'close', bracket: bracket === '{' ? '}' : ']' });
+        expect(lines[close]?.depth).toBe(lines[index]?.depth);
+        const depth = (lines[index]?.depth ?? 0) + 1;
+        expect(inner.filter((line) => line.depth === depth && line.content.kind !== 'close')).toHaveLength(size);
+        expect(inner.every((line) => line.depth >= depth)).toBe(true);
+      }
+    },
+  );
 
   it('are allowed up to exactly the display limit', () => {
     const writer = new LineWriter();
@@ -59,20 +58,19 @@ describe('the lines of a value', () => {
 });
 
 describe('folding', () => {
-  it('hides only the contents of a fold, including nested folds', async () => {
-    await fc.assert(
-      fc.property(fc.json({ maxDepth: 6 }), fc.array(fc.nat(30)), (text, chosen) => {
-        const lines = jsonLines(text) ?? [];
-        const opened = openings(lines);
-        const folds = new Set(chosen.filter((index) => opened.some((one) => one.index === index)));
-        const hidden = opened.filter(({ index }) => folds.has(index));
-        const expected = lines
-          .map((_, index) => index)
-          .filter((index) => !hidden.some((fold) => fold.index < index && index <= fold.close));
-        expect(visibleLines(lines, folds)).toEqual(expected);
-      }),
-    );
-  });
+  test.prop([fc.json({ maxDepth: 6 }), fc.array(fc.nat(30))])(
+    'hides only the contents of a fold, including nested folds',
+    (text, chosen) => {
+      const lines = jsonLines(text) ?? [];
+      const opened = openings(lines);
+      const folds = new Set(chosen.filter((index) => opened.some((one) => one.index === index)));
+      const hidden = opened.filter(({ index }) => folds.has(index));
+      const expected = lines
+        .map((_, index) => index)
+        .filter((index) => !hidden.some((fold) => fold.index < index && index <= fold.close));
+      expect(visibleLines(lines, folds)).toEqual(expected);
+    },
+  );
 
   it('initially applies below the second level when there are more than 400 lines', () => {
     const list = (length: number) => JSON.stringify({ rows: Array.from({ length }, () => [1]), none: [[]] });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, tries } from '#testing/property.ts';
+import { fc, test, tries } from '#testing/property.ts';
 import { isCompleteMessagePack } from './message-pack.ts';
 
 const of = (...values: number[]) => new Uint8Array(values);
@@ -75,13 +75,11 @@ describe('MessagePack validation', () => {
     expect(isCompleteMessagePack(body)).toBe(false);
   });
 
-  it('handles any bytes without reading out of bounds', async () => {
-    const tokens = fc.constantFrom(...Array.from({ length: 256 }, (_, first) => first), 0xdd, 0xdf, 0xc9, 0);
-    await fc.assert(
-      fc.property(fc.array(tokens, { maxLength: 30 }), (bytes) => {
-        expect(typeof isCompleteMessagePack(of(...bytes))).toBe('boolean');
-      }),
-      tries(2_000),
-    );
-  });
+  const tokens = fc.constantFrom(...Array.from({ length: 256 }, (_, first) => first), 0xdd, 0xdf, 0xc9, 0);
+  test.prop([fc.array(tokens, { maxLength: 30 })], tries(2_000))(
+    'handles any bytes without reading out of bounds',
+    (bytes) => {
+      expect(typeof isCompleteMessagePack(of(...bytes))).toBe('boolean');
+    },
+  );
 });

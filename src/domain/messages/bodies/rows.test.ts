@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { likelyFormats } from './body-format.ts';
 import { hexRow, hexRows } from './hex.ts';
 import { previewOf } from './preview.ts';
@@ -8,18 +8,14 @@ import { wrapText } from './text-lines.ts';
 const anyBytes = fc.uint8Array({ maxLength: 100 });
 
 describe('hex dump rows', () => {
-  it('contain every byte once, sixteen per row, at the right offset', async () => {
-    await fc.assert(
-      fc.property(anyBytes, (body) => {
-        const rows = Array.from({ length: hexRows(body) }, (_, row) => hexRow(body, row));
-        expect(rows.flatMap(({ hex }) => hex.split(/ +/)).map((pair) => parseInt(pair, 16))).toEqual([...body]);
-        expect(rows.map(({ text }) => text).join('')).toHaveLength(body.length);
-        rows.forEach(({ offset, text }, row) => {
-          expect(parseInt(offset, 16)).toBe(row * 16);
-          expect(text).toMatch(/^[ -~]{1,16}$/);
-        });
-      }),
-    );
+  test.prop([anyBytes])('contain every byte once, sixteen per row, at the right offset', (body) => {
+    const rows = Array.from({ length: hexRows(body) }, (_, row) => hexRow(body, row));
+    expect(rows.flatMap(({ hex }) => hex.split(/ +/)).map((pair) => parseInt(pair, 16))).toEqual([...body]);
+    expect(rows.map(({ text }) => text).join('')).toHaveLength(body.length);
+    rows.forEach(({ offset, text }, row) => {
+      expect(parseInt(offset, 16)).toBe(row * 16);
+      expect(text).toMatch(/^[ -~]{1,16}$/);
+    });
   });
 
   it('handle offsets beyond four gigabytes and empty input', () => {
@@ -35,18 +31,17 @@ describe('hex dump rows', () => {
 describe('wrapped lines', () => {
   const anyText = fc.array(fc.constantFrom('a', 'é', '漢', '😀', '\n', '\r', ' ')).map((parts) => parts.join(''));
 
-  it('lose nothing, split no character and respect the maximum width', async () => {
-    await fc.assert(
-      fc.property(anyText, fc.integer({ min: 1, max: 8 }), (text, columns) => {
-        const lines = wrapText(text, columns);
-        expect(lines.join('').replaceAll('\n', '')).toBe(text.replaceAll('\n', ''));
-        for (const line of lines) {
-          expect(line).not.toMatch(/\p{Cs}/u);
-          expect(line.length).toBeLessThanOrEqual(columns + 1);
-        }
-      }),
-    );
-  });
+  test.prop([anyText, fc.integer({ min: 1, max: 8 })])(
+    'lose nothing, split no character and respect the maximum width',
+    (text, columns) => {
+      const lines = wrapText(text, columns);
+      expect(lines.join('').replaceAll('\n', '')).toBe(text.replaceAll('\n', ''));
+      for (const line of lines) {
+        expect(line).not.toMatch(/\p{Cs}/u);
+        expect(line.length).toBeLessThanOrEqual(columns + 1);
+      }
+    },
+  );
 
   it('are computed quickly for text without line breaks', () => {
     expect(wrapText('x'.repeat(4_000_000), 120)).toHaveLength(Math.ceil(4_000_000 / 120));
@@ -104,13 +99,12 @@ describe('the likely formats of a body', () => {
     expect(likelyFormats(text(4 * 1024 * 1024 + 1), '')).toEqual(['hex']);
   });
 
-  it('have no duplicates and always include one that shows every byte', async () => {
-    await fc.assert(
-      fc.property(anyBytes, fc.constantFrom('', 'application/cbor', 'a/msgpack'), (body, type) => {
-        const forms = likelyFormats(body, type);
-        expect(new Set(forms).size).toBe(forms.length);
-        expect(['text', 'hex']).toContain(forms.at(-1));
-      }),
-    );
-  });
+  test.prop([anyBytes, fc.constantFrom('', 'application/cbor', 'a/msgpack')])(
+    'have no duplicates and always include one that shows every byte',
+    (body, type) => {
+      const forms = likelyFormats(body, type);
+      expect(new Set(forms).size).toBe(forms.length);
+      expect(['text', 'hex']).toContain(forms.at(-1));
+    },
+  );
 });

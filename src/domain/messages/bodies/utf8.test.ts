@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { isReadable, textOf, textStart } from './utf8.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -7,12 +7,8 @@ const of = (...values: number[]) => new Uint8Array(values);
 const anyText = fc.string({ unit: 'binary', maxLength: 60 });
 
 describe('decoding UTF-8', () => {
-  it('returns the original text', async () => {
-    await fc.assert(
-      fc.property(anyText, (text) => {
-        expect(textOf(bytes(text))).toBe(text);
-      }),
-    );
+  test.prop([anyText])('returns the original text', (text) => {
+    expect(textOf(bytes(text))).toBe(text);
   });
 
   it.each([
@@ -29,18 +25,17 @@ describe('decoding UTF-8', () => {
 });
 
 describe('the start of a text', () => {
-  it('contains every complete character, wherever the bytes are cut', async () => {
-    await fc.assert(
-      fc.property(anyText, fc.nat(200), (text, maximum) => {
-        const whole = bytes(text);
-        const start = textStart(whole, maximum);
-        const size = Math.min(maximum, whole.length);
-        expect(start !== null && text.startsWith(start)).toBe(true);
-        // A character is at most four bytes, and only the cut character is missing.
-        expect(size - bytes(start ?? '').length).toBeLessThan(4);
-      }),
-    );
-  });
+  test.prop([anyText, fc.nat(200)])(
+    'contains every complete character, wherever the bytes are cut',
+    (text, maximum) => {
+      const whole = bytes(text);
+      const start = textStart(whole, maximum);
+      const size = Math.min(maximum, whole.length);
+      expect(start !== null && text.startsWith(start)).toBe(true);
+      // A character is at most four bytes, and only the cut character is missing.
+      expect(size - bytes(start ?? '').length).toBeLessThan(4);
+    },
+  );
 
   it('is null if the last bytes before the cut do not start a valid character', () => {
     for (const wrong of [0xff, 0xc0, 0x80])

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { valueLines } from './value-lines.ts';
 
 /** The single line of a scalar value. */
@@ -38,15 +38,11 @@ describe('the lines of a decoded value', () => {
     expect(first?.content.kind === 'value' && first.content.text.length).toBe(129);
   });
 
-  it('are produced for any value without throwing', async () => {
-    const anything = fc.anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true });
-    await fc.assert(
-      fc.property(anything, (value) => {
-        const lines = valueLines(value) ?? [];
-        const count = (kind: string) => lines.filter(({ content }) => content.kind === kind).length;
-        expect(lines.length).toBeGreaterThan(0);
-        expect(count('open')).toBe(count('close'));
-      }),
-    );
+  const anything = fc.anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true });
+  test.prop([anything])('are produced for any value without throwing', (value) => {
+    const lines = valueLines(value) ?? [];
+    const count = (kind: string) => lines.filter(({ content }) => content.kind === kind).length;
+    expect(lines.length).toBeGreaterThan(0);
+    expect(count('open')).toBe(count('close'));
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc } from '#testing/property.ts';
+import { fc, test } from '#testing/property.ts';
 import { zstdFrame, zstdParts } from './zstd.ts';
 
 const magic = [0x28, 0xb5, 0x2f, 0xfd];
@@ -81,16 +81,12 @@ describe('the parts of zstd data', () => {
     expect(ends(...head, ...numerous)).toHaveLength(5000);
   });
 
-  it('are ordered and in bounds for any input', async () => {
-    const bytes = fc.oneof(
-      fc.uint8Array({ maxLength: 200 }),
-      fc.uint8Array({ maxLength: 200 }).map((rest) => of(...head, ...rest)),
-    );
-    await fc.assert(
-      fc.property(bytes, (body) => {
-        const found = [0, ...zstdParts(body, 2 ** 31), body.length];
-        expect(found.every((end, index) => index === 0 || end >= (found[index - 1] ?? 0))).toBe(true);
-      }),
-    );
+  const bytes = fc.oneof(
+    fc.uint8Array({ maxLength: 200 }),
+    fc.uint8Array({ maxLength: 200 }).map((rest) => of(...head, ...rest)),
+  );
+  test.prop([bytes])('are ordered and in bounds for any input', (body) => {
+    const found = [0, ...zstdParts(body, 2 ** 31), body.length];
+    expect(found.every((end, index) => index === 0 || end >= (found[index - 1] ?? 0))).toBe(true);
   });
 });
