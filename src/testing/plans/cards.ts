@@ -132,6 +132,17 @@ export const firstCards: readonly Card[] = [
   plain('consumerStepDown', replicated),
 ];
 
+const ofInterest: Needs = { retentions: ['interest'], isStill: true };
+
+/** The changes that remove messages as a side effect. */
+export const removingCards: readonly Card[] = [
+  ...times(2, streamEdit('retention', { ...streamEdits.retention, needs: kept })),
+  streamEdit('maxBytes', { ...streamEdits.maxBytes, needs: kept }),
+  streamEdit('maxMsgsPerSubject', { ...streamEdits.maxMsgsPerSubject, needs: kept }),
+  ...times(2, consumerEdit('filterSubject', { ...consumerEdits.filterSubject, needs: ofInterest })),
+  ...times(2, plain('consumerDelete', ofInterest)),
+];
+
 /** The changes that servers are known to get wrong are in the deck more often. */
 export const peerCards: readonly Card[] = [
   ...times(4, move({})),

@@ -13,7 +13,7 @@ import { playRound, type Trial } from './play.ts';
 import { dealHandovers, dealRounds, type Round } from './rounds.ts';
 import { counted, describeBreaches, gapsIn, resultOf, tableOf } from './tally.ts';
 
-/** `vitest.config.ts` has a project for each line, so that each has a process of its own. */
+/** `vitest.verify.config.ts` has a project for each line, so that each has a process of its own. */
 const line = process.env['CONCLAVE_PLAN_LINE'] as Line;
 const seed = Number(process.env['CONCLAVE_PLAN_SEED'] ?? randomInt(2 ** 31));
 const only = process.env['CONCLAVE_PLAN_CASE']?.split(',');

@@ -38,4 +38,5 @@ const comeBack: Card = (random, name) => ({
 export const handoverCards = {
   none: [...times(11, convert), ...times(3, failOver), ...times(2, comeBack)],
   crash: [...times(12, convert), ...times(4, failOver)],
+  sample: [...times(4, convert), failOver, comeBack],
 } as const;

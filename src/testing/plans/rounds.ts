@@ -1,7 +1,7 @@
 /** Deals the cases of a seed into rounds. A round has a cluster of its own, on which its cases run side by side. */
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { Random } from '#testing/asset-config/random.ts';
-import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards.ts';
+import { deck, firstCards, outageCards, peerCards, plain, removingCards, restoreCards, type Card } from './cards.ts';
 import { shuffled, type Needs, type PlanCase, type PlainKind } from './case.ts';
 import { handoverCards } from './handover-cards.ts';
 
@@ -29,6 +29,14 @@ const commandHeadStarts = [0, 5, 15, 40, 100, 250, 600, 1500, 3000];
 /** A handover takes most of its steps after it has waited 10 s for outstanding acknowledgements. */
 const handoverHeadStarts = [0, 250, 1500, 5000, ...Array.from({ length: 12 }, (_, at) => 10_250 + 400 * at)];
 const perRound = 50;
+
+const witnesses = (kind: PlainKind, sizes: readonly number[], ofThree: Needs = {}) =>
+  sizes.map((size) =>
+    plain(kind, size === 3 ? { ...ofThree, replicas: [3] } : { replicas: [size], retentions: ['limits'] }),
+  );
+/** The servers may not evacuate the leader of an interest stream. */
+const evacuated = witnesses('serverEvacuate', [1, 2, 3, 3, 3], { retentions: ['limits', 'workqueue'] });
+const ofServers = (['metaStepDown', 'serverReload', 'clientNudge', 'clientClose'] as const).map((kind) => plain(kind));
 
 /** Returns a function that makes the next round. The names of its cases begin with the prefix. */
 function dealer(random: Random, line: string, prefix: string, headStarts: readonly number[]) {
@@ -62,16 +70,6 @@ export function dealRounds(seed: number, line: string, count: number) {
     if (pile.length < size) pile.push(...shuffled(random, deck));
     return [...cards, ...pile.splice(0, size - cards.length)];
   };
-  const witnesses = (kind: PlainKind, sizes: readonly number[], ofThree: Needs = {}) =>
-    sizes.map((size) =>
-      plain(kind, size === 3 ? { ...ofThree, replicas: [3] } : { replicas: [size], retentions: ['limits'] }),
-    );
-  // The servers may not evacuate the leader of an interest stream.
-  const evacuated = witnesses('serverEvacuate', [1, 2, 3, 3, 3], { retentions: ['limits', 'workqueue'] });
-
-  const ofServers = (['metaStepDown', 'serverReload', 'clientNudge', 'clientClose'] as const).map((kind) =>
-    plain(kind),
-  );
   /** These mostly wait. */
   const small = [
     roundOf('none', restoreCards),
@@ -84,4 +82,20 @@ export function dealRounds(seed: number, line: string, count: number) {
   const size = () => [...small, ...large].reduce((sum, { isShared, cases }) => sum + (isShared ? 1 : cases.length), 0);
   while (size() < count) large.push(roundOf(large.length % 2 === 0 ? 'crash' : 'none', filled(peerCards)));
   return { small, large };
+}
+
+/** The same cases each time, with neither faults nor traffic, so that nothing depends on luck. */
+export function dealSample(line: string) {
+  const roundOf = dealer(new Random(1), line, 'S', [0]);
+  const still = (cards: readonly Card[], isShared = false): Round => {
+    const round = roundOf('none', cards, isShared);
+    return { ...round, cases: round.cases.map((one) => ({ ...one, traffic: 'none' })) };
+  };
+  return {
+    restores: still(restoreCards),
+    servers: still(ofServers),
+    evacuation: still(evacuated, true),
+    streams: still([...firstCards, ...removingCards]),
+    handovers: still(handoverCards.sample),
+  };
 }
