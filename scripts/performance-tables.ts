@@ -1,14 +1,33 @@
-/** `npm run docs:performance`: writes what `bench` and `verify` last measured on this machine into the manual's tables. */
+/**
+ * `npm run docs:performance`: writes the latest results of `npm run bench` into the manual's tables. A row's first cell
+ * names its result, or the worst of those called `NAME: …`. A column has the statistic in its head, or else the median.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { withResults } from './performance/manual.ts';
-import { latestResults } from './performance/results.ts';
 import { root } from './setup/run.ts';
+import { formatted, latestResults, statistics } from './test/bench-results.ts';
 
-const file = 'docs/reference/performance.md';
-const old = readFileSync(`${root}/${file}`, 'utf8');
-const { page, kept } = withResults(old, latestResults());
-writeFileSync(`${root}/${file}`, page);
-for (const line of kept) console.log(line);
-console.log(
-  page === old ? `${file} is unchanged.` : `Wrote ${file}. Check that the text beside the tables still holds.`,
-);
+const file = `${root}/docs/reference/performance.md`;
+const results = latestResults();
+const cellsOf = (row: string) => row.slice(2, -2).split(' | ');
+
+function renewed(row: string, head: string): string {
+  const [label = ''] = cellsOf(row);
+  const own = results.filter(({ name }) => `${name}: `.toLowerCase().startsWith(`${label}: `.toLowerCase()));
+  const [first] = own;
+  if (first === undefined) {
+    console.log(`There is no result for "${label}", so its row stays as it is.`);
+    return row;
+  }
+  const figures = cellsOf(head.toLowerCase())
+    .slice(1)
+    .map((column) => statistics.find((statistic) => statistic === column) ?? 'median')
+    .map((statistic) => formatted(Math.max(...own.map((result) => result[statistic])), first.unit));
+  return `| ${[label, ...figures].join(' | ')} |`;
+}
+
+const page = readFileSync(file, 'utf8').replaceAll(/^\|.*(\n\|.*)+/gm, (table) => {
+  const [head = '', rule, ...rows] = table.split('\n');
+  return [head, rule, ...rows.map((row) => renewed(row, head))].join('\n');
+});
+writeFileSync(file, page);
+console.log('Wrote docs/reference/performance.md. Check that the text beside the tables still holds.');

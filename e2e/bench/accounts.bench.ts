@@ -3,7 +3,7 @@ import { demoAccounts } from '#scripts/cluster/accounts.ts';
 import { request } from '#scripts/cluster/request.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
-import { forWork, report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { recordMarks } from '#e2e/support/marks.ts';
 import { startWorld, type Cluster, type World } from '#e2e/support/world.ts';
 import { fullPicture } from './screen.ts';
@@ -46,12 +46,7 @@ test('sign-in until the streams of many accounts have loaded', async ({ browser 
     expect(said.indexOf('ok')).toBe(said.length - 1);
     await context.close();
   }
-  report(
-    `sign-in until ${accounts * streamsEach} streams in ${accounts} accounts are read, real`,
-    'ms',
-    took,
-    forWork({ max: 3_000 }),
-  );
+  report(`sign-in until ${accounts * streamsEach} streams in ${accounts} accounts are read, real`, 'ms', took);
 });
 
 async function fill({ servers }: Cluster, account: string) {

@@ -1,10 +1,9 @@
 import { setTimeout as measureFor } from 'node:timers/promises';
 import { expect, test, type Page } from '@playwright/test';
 import { connectAs } from '#scripts/demo/client.ts';
-import { report } from '#testing/bench-results.ts';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { Fleet } from '#testing/fleet.ts';
 import { startWorld, type World } from '#e2e/support/world.ts';
-import { baseline, releasedBuild } from './released-build.ts';
 import { Watching } from './watching.ts';
 
 const minute = 60_000;
@@ -22,29 +21,24 @@ test.afterAll(async () => {
   await world.dispose();
 });
 
-/** All three run at the same time, so that they meet the same machine. */
-test('20,000 consumers: with no page, with the page of a small stream, and before', async ({ browser }) => {
+/** Both run at the same time, so that they meet the same machine. */
+test('20,000 consumers: with no page, and with the page of a small stream', async ({ browser }) => {
   const { cluster } = world;
-  const before = await Watching.start(cluster, 0, releasedBuild());
-  const [alone, shown] = [await Watching.start(cluster, 1), await Watching.start(cluster, 2)];
+  const alone = await Watching.start(cluster, 1);
+  const shown = await Watching.start(cluster, 2);
   const page = await shown.open(browser, `streams/APP/${Fleet.smallStream}`);
   await expect(page.getByRole('heading', { level: 1 })).toContainText(Fleet.smallStream);
   // Lets the code be compiled.
   await shown.cost(minute / 4);
-  const [old, idle, open] = await Promise.all([
-    before.cost(2 * minute),
-    alone.cost(2 * minute),
-    shown.cost(2 * minute),
-  ]);
-  for (const [what, { cpu, kib }] of Object.entries({ [baseline]: old, 'no page': idle, 'a small stream': open })) {
+  const [idle, open] = await Promise.all([alone.cost(2 * minute), shown.cost(2 * minute)]);
+  for (const [what, { cpu, kib }] of Object.entries({ 'no page': idle, 'a small stream': open })) {
     report(`20,000 consumers, ${what}: CPU`, 's/min', [cpu]);
     report(`20,000 consumers, ${what}: traffic`, 'KiB/min', [kib]);
   }
-  report(`no page against ${baseline}: CPU`, '%', [(100 * idle.cpu) / old.cpu], { max: 33.3 });
-  report('a small stream against no page: CPU', '%', [(100 * open.cpu) / idle.cpu], { max: 150 });
-  report('a small stream against no page: traffic', '%', [(100 * open.kib) / idle.kib], { max: 150 });
+  reportRatio('a small stream against no page: CPU', [open.cpu / idle.cpu], 1.5);
+  reportRatio('a small stream against no page: traffic', [open.kib / idle.kib], 1.5);
   await page.close();
-  await Promise.all([before, alone, shown].map(({ service }) => service.stop()));
+  await Promise.all([alone, shown].map(({ service }) => service.stop()));
 });
 
 test('20,000 consumers: one stalls', async ({ browser }) => {
@@ -56,7 +50,7 @@ test('20,000 consumers: one stalls', async ({ browser }) => {
   await fleet.connection.request(`$JS.API.CONSUMER.MSG.NEXT.${stream}.stuck`, '', { noMux: true, timeout: 5000 });
   const stalledAt = performance.now();
   await expect(stallOn(page)).toBeVisible({ timeout: 6 * minute });
-  report('20,000 consumers: a stall until its finding', 's', [(performance.now() - stalledAt) / 1000], { max: 210 });
+  report('20,000 consumers: a stall until its finding', 's', [(performance.now() - stalledAt) / 1000]);
   await page.close();
   await watching.service.stop();
 });

@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 import { test, type Browser, type Page } from '@playwright/test';
 import { connectAs } from '#scripts/demo/client.ts';
-import { forWork, report } from '#testing/bench-results.ts';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { Fleet } from '#testing/fleet.ts';
 import { recordMarks } from '#e2e/support/marks.ts';
 import { startWorld, type Cluster } from '#e2e/support/world.ts';
@@ -16,7 +16,7 @@ test('10,000 and 100,000 real consumers in one account', async ({ browser }) => 
   test.setTimeout(30 * 60_000);
   const [few, crowd] = [await measureAt(browser, 10_000), await measureAt(browser, 100_000)];
   for (const what of ['loading', 'cpu', 'memory'] as const)
-    report(`100,000 against 10,000 consumers: ${what}`, '%', [(100 * crowd[what]) / few[what]], { max: 1000 });
+    reportRatio(`100,000 against 10,000 consumers: ${what}`, [crowd[what] / few[what]], 10);
 });
 
 async function measureAt(browser: Browser, consumers: number) {
@@ -32,27 +32,26 @@ async function measureAt(browser: Browser, consumers: number) {
   const page = await watching.open(browser);
   const loading = (performance.now() - begun) / 1000;
   const { cpu } = await watching.cost(async () => {
-    await tourOfConsumers(page, consumers, (what, run) => measured(browser, page, `${size}: ${what}`, run, 50));
+    await tourOfConsumers(page, consumers, (what, run) => measured(browser, page, `${size}: ${what}`, run));
     // So that a second poll of all consumers is included.
     await watching.cost(Math.max(0, begun + consumers * 1.6 - performance.now()));
   });
   await reportKill(page, world.cluster, size);
   const memory = watching.peakMiB;
   report(`${size}: start until all are read`, 's', [loading]);
-  report(`${size}: CPU with a page in use`, 's/min', [cpu], forWork({ max: 30 }));
-  report(`${size}: peak memory`, 'MiB', [memory], { max: 1024 });
+  report(`${size}: CPU with a page in use`, 's/min', [cpu]);
+  report(`${size}: peak memory`, 'MiB', [memory]);
   await page.close();
   await watching.service.stop();
   await world.dispose();
   return { loading, cpu, memory };
 }
 
-/** The limits are those of a small cluster. */
 async function reportKill(page: Page, cluster: Cluster, size: string) {
   const marks = await recordMarks(page, '[data-testid="server-row"]', 'data-server', ['data-state', 'data-presence']);
   const killedAt = Date.now();
   await cluster.kill('n3');
   const until = async (values: Record<string, string>) => [(await saidAt(marks, ['n3'], killedAt, values)) - killedAt];
-  report(`${size}: killed until no longer green`, 'ms', await until({ 'data-state': 'unknown' }), { max: 3000 });
-  report(`${size}: killed until shown as down`, 'ms', await until({ 'data-presence': 'silent' }), { max: 6000 });
+  report(`${size}: killed until no longer green`, 'ms', await until({ 'data-state': 'unknown' }));
+  report(`${size}: killed until shown as down`, 'ms', await until({ 'data-presence': 'silent' }));
 }

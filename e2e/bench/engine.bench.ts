@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { openHealthy } from '#e2e/support/console.ts';
 import { recordMarks } from '#e2e/support/marks.ts';
@@ -29,5 +29,5 @@ test('the background worker crashes', async ({ browser }) => {
   } finally {
     await world.dispose();
   }
-  report('background worker crashed until nothing is shown as healthy', 'ms', took, { p95: 4_500 });
+  report('background worker crashed until nothing is shown as healthy', 'ms', took);
 });

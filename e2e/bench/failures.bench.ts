@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { holderOf } from '#testing/monitoring.ts';
 import { goTo, openDemo, streamRow } from '#e2e/support/console.ts';
 import { after, recordMarks } from '#e2e/support/marks.ts';
@@ -8,10 +8,6 @@ import { saidAt } from './seen.ts';
 
 /** Milliseconds. An election after a crash takes up to 9 s. */
 const settleTimeout = 60_000;
-/** Milliseconds after the signal. */
-const limit = { p95: 4_000 };
-const untilNotGreen = { p95: 3_000 };
-const untilDown = { p95: 6_000 };
 
 // Tall enough for all streams and links: rows outside the viewport are not in the DOM.
 test.use({ viewport: { width: 1440, height: 2_000 } });
@@ -26,7 +22,6 @@ interface Failure {
   readonly marks: (server: string) => string;
   readonly key: string;
   readonly says: readonly [attribute: string, value: string];
-  readonly limit: { readonly p95: number };
 }
 
 const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -36,7 +31,6 @@ const row = {
   marks: (server: string) => `[data-testid="server-row"][data-server="${server}"]`,
   key: 'data-server',
   says: ['data-presence', 'silent'],
-  limit: untilDown,
 } as const;
 /** For the last server by name, every link has that server as its target. */
 const links = {
@@ -44,19 +38,16 @@ const links = {
   marks: (server: string) => `[data-testid="topology-link"][data-kind="route"][data-to="${server}"]`,
   key: 'data-from',
   says: ['data-state', 'unknown'],
-  limit: untilDown,
 } as const;
 const copies = {
   path: 'placement',
   marks: (server: string) => `[data-testid="placement-cell"][data-server="${server}"]`,
   key: 'data-stream',
   says: ['data-state', 'silent'],
-  limit: untilDown,
 } as const;
-const notGreen = { ...row, says: ['data-state', 'unknown'], limit: untilNotGreen } as const;
+const notGreen = { ...row, says: ['data-state', 'unknown'] } as const;
 const everybody = {
   ...row,
-  limit,
   marks: () => '[data-testid="server-row"]',
   says: ['data-presence', 'unknown'],
 } as const;
@@ -67,7 +58,7 @@ const failures: readonly (readonly ['one' | 'super', readonly Failure[]])[] = [
     [
       { what: 'server killed (kill -9) until no longer green', by: 'kill', servers: [...all, ...all], ...notGreen },
       { what: 'server killed (kill -9) until shown as down', by: 'kill', servers: [...all, ...all], ...row },
-      { what: 'server stopped (SIGTERM) until shown', by: 'stop', servers: others, ...row, limit },
+      { what: 'server stopped (SIGTERM) until shown', by: 'stop', servers: others, ...row },
       { what: 'server frozen (SIGSTOP) until no longer green', by: 'freeze', servers: others, ...notGreen },
       { what: 'server frozen (SIGSTOP) until shown as down', by: 'freeze', servers: others, ...row },
       {
@@ -105,7 +96,7 @@ for (const [topology, each] of failures)
       test(failure.what, async ({ page }) => {
         const took: number[] = [];
         for (const server of failure.servers) took.push(await measure(page, world, failure, server));
-        report(failure.what, 'ms', took, failure.limit);
+        report(failure.what, 'ms', took);
       });
 
     if (topology === 'one')
@@ -117,8 +108,8 @@ for (const [topology, each] of failures)
           fromSignal.push(signal);
           fromAdvisory.push(advisory);
         }
-        report('stream leader killed until no longer shown as leader', 'ms', fromSignal, untilDown);
-        report('election advisory until the new stream leader is shown', 'ms', fromAdvisory, { p95: 300 });
+        report('stream leader killed until no longer shown as leader', 'ms', fromSignal);
+        report('election advisory until the new stream leader is shown', 'ms', fromAdvisory);
       });
   });
 

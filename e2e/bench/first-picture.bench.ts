@@ -3,26 +3,26 @@ import { promisify } from 'node:util';
 import { expect, test, type Browser } from '@playwright/test';
 import { connectAs } from '#scripts/demo/client.ts';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
-import { report } from '#testing/bench-results.ts';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { Fleet } from '#testing/fleet.ts';
 import { clientUrl } from '#e2e/support/service.ts';
 import { startWorld, type World } from '#e2e/support/world.ts';
 import { fullPicture } from './screen.ts';
 
 const tries = 7;
-/** `sizes`: numbers of streams, each with its limit in percent of the CLI's time. */
-const clusters = [
+/** `limit`: of the ratio to the CLI's time. */
+const clusters: { servers: number; everyR3: number; sizes: { streams: number; limit?: number }[] }[] = [
   {
     servers: 3,
     everyR3: 10,
     sizes: [
-      [100, 100],
-      [1_000, 70],
-      [3_000, 70],
+      { streams: 100, limit: 1 },
+      { streams: 1_000, limit: 0.7 },
+      { streams: 3_000, limit: 0.7 },
     ],
   },
-  { servers: 5, everyR3: 3, sizes: [[1_000, 70]] },
-] as const;
+  { servers: 5, everyR3: 3, sizes: [{ streams: 1_000 }] },
+];
 
 let world: World;
 test.afterEach(() => world.dispose());
@@ -33,7 +33,7 @@ for (const { servers, everyR3, sizes } of clusters) {
     const { path: cli } = await ensureNatsCli();
     const fleet = new Fleet(await connectAs(world.cluster, 'app'));
     let made = 0;
-    for (const [streams, median] of sizes) {
+    for (const { streams, limit } of sizes) {
       await fleet.addStreams(made, streams, (index) => (index % everyR3 === 0 ? 3 : 1));
       made = streams;
       const [ours, theirs] = [[], []] as [number[], number[]];
@@ -44,8 +44,8 @@ for (const { servers, everyR3, sizes } of clusters) {
       const size = `${streams} streams on ${servers} servers`;
       report(`sign-in to ${size}`, 'ms', ours);
       report(`the CLI's two reports, ${size}`, 'ms', theirs);
-      const ratios = ours.map((time, index) => (100 * time) / theirs[index]!);
-      report(`sign-in against the CLI, ${size}`, '%', ratios, { median });
+      const ratios = ours.map((time, index) => time / theirs[index]!);
+      reportRatio(`sign-in against the CLI, ${size}`, ratios, limit);
     }
     await fleet.connection.close();
   });

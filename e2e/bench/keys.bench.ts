@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { connectAs } from '#scripts/demo/client.ts';
-import { report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { goTo, openDemo } from '#e2e/support/console.ts';
 import { addConnection } from '#e2e/support/login.ts';
 import { startWorld, type World } from '#e2e/support/world.ts';

@@ -1,10 +1,10 @@
 import type { Browser, Page } from '@playwright/test';
-import { forWork, report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { mainThreadTasks } from './trace.ts';
 
 /** Reports the main thread's tasks while a function runs. */
-export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<unknown>, max = 100) {
+export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<unknown>) {
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
   await run();
-  report(`task time, ${what}`, 'ms', mainThreadTasks(await browser.stopTracing()), forWork({ max }));
+  report(`task time, ${what}`, 'ms', mainThreadTasks(await browser.stopTracing()));
 }

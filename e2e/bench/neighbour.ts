@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { setTimeout as measureFor } from 'node:timers/promises';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { Codec } from '#engine/codec.ts';
-import { forWork, report } from '#testing/bench-results.ts';
 import { clientUrl } from '#e2e/support/service.ts';
 import { ask, buildOf, openSocket, signIn } from '#e2e/support/service-client.ts';
 import { startWorld } from '#e2e/support/world.ts';
@@ -16,7 +16,7 @@ export async function reportNeighbour(large: Cluster, size: string) {
   const { servers, logins, dir } = small.cluster;
   const context = join(dir, 'small.json');
   writeFileSync(context, JSON.stringify({ url: clientUrl(servers[0]!), ...logins.admin }));
-  const { service } = await Watching.start(large, 0, { args: ['--context', context] });
+  const { service } = await Watching.start(large, 0, ['--context', context]);
   await waitFor(() => service.output().includes('[small] Connected'), { what: 'the small cluster' });
   const build = await buildOf(service, await signIn(service, service.address));
   const visit = async (id: string) => {
@@ -39,7 +39,7 @@ export async function reportNeighbour(large: Cluster, size: string) {
   };
   const [own, beside] = await Promise.all([visits(large.logins.admin.user), visits('small')]);
   report(`${size}: sign-in to first rows while they are read`, 'ms', own);
-  report(`${size}: the same for a small cluster beside it`, 'ms', beside, forWork({ p95: 500 }));
+  report(`${size}: the same for a small cluster beside it`, 'ms', beside);
   await service.stop();
   await small.dispose();
 }

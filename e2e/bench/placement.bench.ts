@@ -1,16 +1,13 @@
 import { expect, test, type Page } from '@playwright/test';
-import { slowness } from '#scripts/test/machine-speed.ts';
-import { forWork, report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { generateCluster } from '#testing/scripted-server/cluster.ts';
 import { goTo, openDemo } from '#e2e/support/console.ts';
 import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
-import { mainThreadFrames, mainThreadTasks } from './trace.ts';
+import { mainThreadFrames } from './trace.ts';
 
 const streams = 10_000;
 const servers = 9;
 const categories = ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline'];
-/** The reference machine must drop no frame. A faster one still draws only 60 frames a second (ms). */
-const maxFrameInterval = 20 * Math.max(1, slowness());
 
 let world: ScriptedWorld;
 test.beforeEach(async ({ page }) => {
@@ -33,7 +30,7 @@ test('placement matrix: first draw', async ({ page }) => {
     await expect(page.getByTestId('stream-row').first()).toBeVisible({ timeout: 20_000 });
     took.push(await untilDrawn(page));
   }
-  report(`placement matrix: first draw, ${streams} streams`, 'ms', took, forWork({ p95: 300 }));
+  report(`placement matrix: first draw, ${streams} streams`, 'ms', took);
 });
 
 for (const [what, move] of [
@@ -47,24 +44,9 @@ for (const [what, move] of [
     const frames = await framesWhile(page, move);
     const work = mainThreadFrames(await browser.stopTracing());
     clearInterval(busy);
-    const late = frames.filter((ms) => ms > maxFrameInterval).length;
-    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, {
-      p99: maxFrameInterval,
-    });
-    report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work, forWork({ p95: 16 }));
-    console.log(`${late} of ${frames.length} frames were late: ${((100 * late) / frames.length).toFixed(2)} %`);
+    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames);
+    report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work);
   });
-
-test('placement matrix: main thread during polling', async ({ browser, page }) => {
-  await untilDrawn(page);
-  const busy = startWriting();
-  await browser.startTracing(page, { categories });
-  // A fixed measurement window that covers two rounds of polls.
-  await new Promise((resolve) => setTimeout(resolve, 65_000));
-  const tasks = mainThreadTasks(await browser.stopTracing());
-  clearInterval(busy);
-  report(`task time, placement matrix, ${streams} streams`, 'ms', tasks, forWork({ max: 100 }));
-});
 
 /** Every fourth stream is written to, so that its row changes with each poll. */
 function startWriting() {

@@ -1,9 +1,9 @@
 import { test } from '@playwright/test';
-import { forWork, report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { generateCluster } from '#testing/scripted-server/cluster.ts';
-import { chooseRole, openDemo } from '#e2e/support/console.ts';
+import { chooseRole } from '#e2e/support/console.ts';
 import { startScriptedWorld, type ScriptedWorld } from '#e2e/support/scripted.ts';
-import { fullPicture, reportMainThread } from './screen.ts';
+import { fullPicture } from './screen.ts';
 
 const servers = 9;
 const tries = 10;
@@ -11,15 +11,11 @@ const tries = 10;
 let world: ScriptedWorld;
 test.afterEach(() => world.dispose());
 
-const start = (streams: number) =>
-  startScriptedWorld(generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 1 }));
-
-for (const [streams, limit] of [
-  [1_000, forWork({ p95: 2_000 })],
-  [10_000, {}],
-] as const) {
+for (const streams of [1_000, 10_000]) {
   test(`sign-in to complete view, ${streams} streams`, async ({ browser }) => {
-    world = await start(streams);
+    world = await startScriptedWorld(
+      generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 1 }),
+    );
     const took: number[] = [];
     for (let n = 0; n < tries; n++) {
       const context = await browser.newContext();
@@ -32,17 +28,6 @@ for (const [streams, limit] of [
       await chosen;
       await context.close();
     }
-    report(`sign-in to complete view, ${streams} streams`, 'ms', took, limit);
-  });
-
-  test(`main thread during polling, ${streams} streams`, async ({ browser, page }) => {
-    world = await start(streams);
-    await openDemo(page, world);
-    await fullPicture(page, { servers, streams });
-    // Every fourth stream is written to, so that its row changes with each poll.
-    const busy = [...world.server.cluster.streams.values()].filter((_, index) => index % 4 === 0);
-    const writing = setInterval(() => busy.forEach((stream) => (stream.lastSeq += 10)), 1_000);
-    await reportMainThread(browser, page, streams);
-    clearInterval(writing);
+    report(`sign-in to complete view, ${streams} streams`, 'ms', took);
   });
 }

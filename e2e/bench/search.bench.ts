@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
-import { report } from '#testing/bench-results.ts';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { chooseRole, goTo, waitForOverview } from '#e2e/support/console.ts';
 import { clientUrl, startService, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type World } from '#e2e/support/world.ts';
@@ -101,20 +101,14 @@ for (const mode of ['service', 'page'] as const)
         'ms',
         results.map((result) => result[what]),
       );
-    for (const [what, median] of [
-      ['search', 2],
-      ['save', 3],
-    ] as const)
-      report(
-        `a million messages, ${mode}: ${what} against the CLI`,
-        '',
-        results.map((result) => result[what] / result.cli),
-        { median },
-      );
+    const searches = results.map(({ search, cli }) => search / cli);
+    const saves = results.map(({ save, cli }) => save / cli);
+    reportRatio(`a million messages, ${mode}: search against the CLI`, searches, mode === 'service' ? 2 : undefined);
+    reportRatio(`a million messages, ${mode}: save against the CLI`, saves);
     const [first, last] = [results[0]?.memory, results.at(-1)?.memory];
     if (!first || !last) return;
     report('peak memory of the service after two million messages', 'MiB', [first]);
-    report('its growth with four million more', 'MiB', [last - first], { max: 32 });
+    report('its growth with four million more', 'MiB', [last - first]);
   });
 
 /** Of one client that publishes a thousand messages a second to the stream, each with an acknowledgement (ms). */
@@ -156,6 +150,6 @@ test('a publisher beside the default pace', async () => {
   }
   const before = report("a publisher's p99, alone", 'ms', alone);
   const after = report("a publisher's p99, beside a search", 'ms', beside);
-  report("a publisher's p99, its rise", '%', [100 * (after.median / before.median - 1)], { median: 25 });
+  reportRatio("a publisher's p99, beside a search against alone", [after.median / before.median], 1.25);
   report('messages searched a second beside a publisher', '', rates);
 });

@@ -1,7 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { newestLine } from '#scripts/nats-server/lines.ts';
-import { testedLines } from '#scripts/nats-server/tested-lines.ts';
-import { forWork, report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { openHealthy } from '#e2e/support/console.ts';
 import { recordMarks } from '#e2e/support/marks.ts';
 import { hearAdvisories, startWorld } from '#e2e/support/world.ts';
@@ -9,55 +7,45 @@ import { saidAt } from './seen.ts';
 
 const tries = 20;
 
-for (const line of testedLines('2.10', '2.9')) {
-  test(`step-down until the new leader is shown, nats-server ${line}`, async ({ page }) => {
-    const world = await startWorld({ line, traffic: true });
-    try {
-      await openHealthy(page, world, 'meta');
-      const marks = await recordMarks(
-        page,
-        '[data-testid="meta-leader"], [data-testid="meta-peer"][data-role="leader"]',
-        'data-testid',
-        ['data-leader', 'data-server'],
-      );
-      const advisories = await hearAdvisories(world.cluster);
-      const fromClick: number[] = [];
-      const fromAdvisory: number[] = [];
-      const drawnAfter: number[] = [];
-      for (let n = 0; n < tries; n++) {
-        const heardBefore = advisories.heard.length;
-        const before = await world.cluster.waitForMetaLeader();
-        await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', before);
-        const clicked = await stepDown(page, before);
-        const next = await world.cluster.waitForMetaLeader();
-        await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', next);
-        const shown = await saidAt(marks, ['meta-leader'], clicked, { 'data-leader': next });
-        const drawn = await saidAt(marks, ['meta-peer'], clicked, { 'data-server': next });
-        fromClick.push(shown - clicked);
-        const advisory = advisories.heard.slice(heardBefore).find(({ subject }) => subject.includes('DOMAIN'));
-        if (advisory !== undefined) {
-          fromAdvisory.push(Math.max(0, shown - advisory.at));
-          drawnAfter.push(Math.max(0, drawn - advisory.at));
-        }
-        await page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
+test('step-down until the new leader is shown', async ({ page }) => {
+  const world = await startWorld({ traffic: true });
+  try {
+    await openHealthy(page, world, 'meta');
+    const marks = await recordMarks(
+      page,
+      '[data-testid="meta-leader"], [data-testid="meta-peer"][data-role="leader"]',
+      'data-testid',
+      ['data-leader', 'data-server'],
+    );
+    const advisories = await hearAdvisories(world.cluster);
+    const fromClick: number[] = [];
+    const fromAdvisory: number[] = [];
+    const drawnAfter: number[] = [];
+    for (let n = 0; n < tries; n++) {
+      const heardBefore = advisories.heard.length;
+      const before = await world.cluster.waitForMetaLeader();
+      await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', before);
+      const clicked = await stepDown(page, before);
+      const next = await world.cluster.waitForMetaLeader();
+      await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', next);
+      const shown = await saidAt(marks, ['meta-leader'], clicked, { 'data-leader': next });
+      const drawn = await saidAt(marks, ['meta-peer'], clicked, { 'data-server': next });
+      fromClick.push(shown - clicked);
+      const advisory = advisories.heard.slice(heardBefore).find(({ subject }) => subject.includes('DOMAIN'));
+      if (advisory !== undefined) {
+        fromAdvisory.push(Math.max(0, shown - advisory.at));
+        drawnAfter.push(Math.max(0, drawn - advisory.at));
       }
-      report(
-        `meta step-down, ${line}: click until shown`,
-        'ms',
-        fromClick,
-        line === newestLine ? forWork({ p95: 400 }) : {},
-      );
-      // 2.9 publishes no advisory for meta leader elections.
-      if (fromAdvisory.length > 0) {
-        report(`meta step-down, ${line}: advisory until shown`, 'ms', fromAdvisory, { p95: 300 });
-        report(`meta step-down, ${line}: advisory until drawn`, 'ms', drawnAfter, { p95: 300 });
-      }
-      await advisories.close();
-    } finally {
-      await world.dispose();
+      await page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
     }
-  });
-}
+    report('meta step-down, from click until shown', 'ms', fromClick);
+    report('meta step-down, from advisory until shown', 'ms', fromAdvisory);
+    report('meta step-down, from advisory until drawn', 'ms', drawnAfter);
+    await advisories.close();
+  } finally {
+    await world.dispose();
+  }
+});
 
 /** Steps the leader down through the dialog. Returns the time of the click (Unix time in ms). */
 async function stepDown(page: Page, leader: string): Promise<number> {

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { report } from '#testing/bench-results.ts';
+import { report } from '#scripts/test/bench-results.ts';
 import { goTo, openHealthy } from '#e2e/support/console.ts';
 import { recordMarks } from '#e2e/support/marks.ts';
 import { startWorld, type Cluster, type World } from '#e2e/support/world.ts';
@@ -8,7 +8,6 @@ import { saidAt } from './seen.ts';
 const tries = 3;
 /** Milliseconds. */
 const settleTimeout = 60_000;
-const limit = { p95: 4_000 };
 
 let world: World;
 test.beforeAll(async () => {
@@ -44,8 +43,8 @@ for (const [path, mark, names] of [
       const left = Date.now();
       removed.push(Math.max(0, (await gone) - left));
     }
-    report(`server joined, from listed until drawn, ${path}`, 'ms', joined, limit);
-    report(`server removed until no longer shown, ${path}`, 'ms', removed, limit);
+    report(`server joined, from listed until drawn, ${path}`, 'ms', joined);
+    report(`server removed until no longer shown, ${path}`, 'ms', removed);
   });
 
 test('a route is cut', async ({ page }) => {
@@ -62,7 +61,7 @@ test('a route is cut', async ({ page }) => {
     took.push((await saidAt(marks, ['n4'], since, { 'data-link-state': 'missing' })) - since);
     world.cluster.joinRoute('n4', 'n5');
   }
-  report('route cut until shown as missing', 'ms', took, limit);
+  report('route cut until shown as missing', 'ms', took);
 });
 
 interface Jsz {

@@ -17,12 +17,12 @@ export class Watching {
     private readonly monitorUrl: string,
   ) {}
 
-  static async start(cluster: Cluster, index = 0, build: object = {}): Promise<Watching> {
+  static async start(cluster: Cluster, index = 0, args: readonly string[] = []): Promise<Watching> {
     const server = cluster.servers[index]!;
     started += 1;
     const folder = join(cluster.dir, `service-${started}`);
     const options = { folder, urls: [clientUrl(server)], login: cluster.logins.admin, pages: demoBuild.directory };
-    return new Watching(await serveCluster({ ...options, ...build }), server.monitorUrl);
+    return new Watching(await serveCluster({ ...options, args }), server.monitorUrl);
   }
 
   get peakMiB(): number {

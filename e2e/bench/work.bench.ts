@@ -10,7 +10,6 @@ import { measured } from './measured.ts';
 import { fullPicture } from './screen.ts';
 
 const [servers, streams, consumers, connections] = [9, 10_000, 20_000, 18_000];
-const limit = 50;
 
 const serverName = (index: number) => `${realisticName}-${index}`;
 const streamName = (index: number) => shardName(families[index % families.length]!, 10_000 + index);
@@ -60,7 +59,7 @@ test.beforeEach(async ({ browser, page }) => {
   // Every fourth stream is written to, so that its row and those of its consumers change with each poll.
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
   writing = setInterval(() => busy.forEach((stream, index) => (stream.lastSeq += 1 + (index % 20))), 1_000);
-  measure = (what, run) => measured(browser, page, `20,000 consumers: ${what}`, run, limit);
+  measure = (what, run) => measured(browser, page, what, run);
   await openDemo(page, world);
   await fullPicture(page, { servers, streams });
 });
@@ -72,51 +71,53 @@ test.afterEach(async () => {
 
 test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ page }) => {
   const rows = (count: number) => shows(page, `[role="grid"][aria-rowcount="${count + 1}"]`);
-  await measure('overview', async () => {
+  await measure('overview: watching', async () => {
     await watch();
     await page.locator('[role="slider"]').hover();
     await expect(page.getByTestId('chart-time')).toBeVisible();
   });
   await expect(page.locator('[data-tile="rate"]')).toContainText(/\d k\/s/);
 
-  await measure('opening their list', () => goTo(page, 'consumers').then(() => rows(consumers)));
-  await measure('their list', watch);
-  await measure('scrolling their list', () => scroll(page));
-  await measure('sorting their list', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
-  await measure('filtering their list', async () => {
+  await measure('list of consumers: opening', () => goTo(page, 'consumers').then(() => rows(consumers)));
+  await measure('list of consumers: watching', watch);
+  await measure('list of consumers: scrolling', () => scroll(page));
+  await measure('list of consumers: sorting', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
+  await measure('list of consumers: filtering', async () => {
     await page.keyboard.type('/shard_1004', { delay: 100 });
     await rows(20);
   });
 
-  await measure('opening the stream list', async () => {
+  await measure('list of streams: opening', async () => {
     await goTo(page, 'streams');
     await rows(streams);
     await shows(page, '[data-testid="rate"][data-value]');
   });
-  await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Bytes', 'Msgs/s'));
-  await measure('the stream list', watch);
-  await measure('selecting all streams', async () => {
+  await measure('list of streams: sorting', () => sortBy(page, 'Stream', 'Bytes', 'Msgs/s'));
+  await measure('list of streams: watching', watch);
+  await measure('list of streams: selecting all', async () => {
     await page.locator('[role="columnheader"] input').press('Space');
     await shows(page, '[data-testid="selection"] .text-warn-ink');
   });
-  await measure('scrolling the stream list', () => scroll(page));
+  await measure('list of streams: scrolling', () => scroll(page));
 });
 
 test('main thread, opening the other pages', async ({ page }) => {
   for (const [path, shown] of otherPages)
-    await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
+    await measure(`opening another page: ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
 });
 
 test('main thread, placement and failure impact', async ({ page }) => {
   for (const [path, shown] of placementPages)
-    await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
-  await measure('the placement matrix', watch);
-  await measure('opening failure impact', () =>
+    await measure(`placement and failure impact: opening ${path}`, () =>
+      goTo(page, path).then(() => shows(page, shown)),
+    );
+  await measure('placement and failure impact: the matrix', watch);
+  await measure('placement and failure impact: opening what-if', () =>
     goTo(page, `what-if?servers=${serverName(0)},${serverName(1)}`).then(() =>
       shows(page, '[data-testid="stopping-set"]'),
     ),
   );
-  await measure('failure impact', () => watch(30_000));
+  await measure('placement and failure impact: what-if', () => watch(30_000));
 });
 
 test(`main thread, ${connections} connections and a full timeline`, async ({ page }) => {
@@ -128,31 +129,33 @@ test(`main thread, ${connections} connections and a full timeline`, async ({ pag
       account: 'ACC1',
       more: { name: `worker${cid % 300}-${cid}`, ip: '10.0.0.7', port: 40_000 + cid, in_msgs: (cid * 7919) % 1000 },
     }));
-  await measure('the applications', async () => {
+  await measure('Clients and Activity: the applications', async () => {
     await goTo(page, 'clients');
     await shows(page, '[data-testid="application-row"]');
     await watch(15_000);
   });
-  await measure('the connections', async () => {
+  await measure('Clients and Activity: the connections', async () => {
     await goTo(page, 'clients?view=connections&sort=-inMessages');
     await shows(page, '[data-testid="client-row"]');
     await watch(15_000);
   });
 
   await goTo(page, 'overview');
-  await measure('the overview in a burst of events', async () => {
+  await measure('overview: a burst of events', async () => {
     publishEvents(0, maxEntries);
     await watch(10_000);
   });
-  await measure('opening Activity', () => goTo(page, 'activity').then(() => shows(page, '[data-testid="activity"]')));
-  await measure('Activity in a burst of events', async () => {
+  await measure('Clients and Activity: opening', () =>
+    goTo(page, 'activity').then(() => shows(page, '[data-testid="activity"]')),
+  );
+  await measure('Clients and Activity: a burst of events', async () => {
     publishEvents(maxEntries, 2 * maxEntries);
     await watch(10_000);
   });
-  await measure('scrolling Activity', () => scroll(page));
-  await measure('filtering Activity', () => page.keyboard.type('/guess-99', { delay: 100 }));
+  await measure('Clients and Activity: scrolling', () => scroll(page));
+  await measure('Clients and Activity: filtering', () => page.keyboard.type('/guess-99', { delay: 100 }));
   await expect(page.getByTestId('activity')).toHaveCount(10);
-  await measure('opening Failed messages', () =>
+  await measure('opening another page: failed', () =>
     goTo(page, 'failed').then(() => shows(page, '[data-testid="failed-message"]')),
   );
 });

@@ -1,5 +1,6 @@
 import './engine/websocket.ts';
 import { afterEach, expect, test } from 'vitest';
+import { report } from '#scripts/test/bench-results.ts';
 import { createIngest } from '#collect/intake/ingest.ts';
 import { IntakeRecording } from '#collect/intake/recording.ts';
 import { configuration, health, liveness, placement, statsz, summary } from '#collect/rounds/requests.ts';
@@ -12,7 +13,6 @@ import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
 import type { Observation } from '#domain/replies/observation.ts';
 import { systemClock } from '#engine/system-clock.ts';
 import { connectTransport } from '#transport/connect.ts';
-import { report } from './bench-results.ts';
 import { generateCluster } from './scripted-server/cluster.ts';
 import { startScriptedServer } from './scripted-server/scripted-server.ts';
 

@@ -1,10 +1,10 @@
 import './engine/websocket.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { periods } from '#collect/rounds/periods.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
-import { forWork, report } from './bench-results.ts';
 import { startTestPage } from './engine/test-page.ts';
 import { generateCluster, nodeOf } from './scripted-server/cluster.ts';
 import { startScriptedServer } from './scripted-server/scripted-server.ts';
@@ -68,14 +68,9 @@ test('the rules take no more time per stream as a cluster grows', { timeout: 900
     for (const [state, times] of Object.entries(await measure(streams))) {
       const mean = times.reduce((sum, time) => sum + time) / times.length;
       report(`rules per round, ${streams} streams, ${state}`, 'ms', times);
-      report(
-        `rules per round, ${streams} streams, ${state}: mean`,
-        'ms',
-        [mean],
-        forWork({ max: periods.liveness / 10 }),
-      );
+      report(`mean of the rules per round, ${streams} streams, ${state}`, 'ms', [mean]);
       perStream.set(state, [...(perStream.get(state) ?? []), mean / streams]);
     }
   for (const [state, [smallest = 0, ...larger]] of perStream)
-    expect(Math.max(...larger), state).toBeLessThanOrEqual(smallest * tolerance);
+    reportRatio(`rules per stream against the smallest cluster, ${state}`, [Math.max(...larger) / smallest], tolerance);
 });

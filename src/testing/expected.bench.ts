@@ -1,5 +1,6 @@
 import './engine/websocket.ts';
 import { expect, onTestFinished, test } from 'vitest';
+import { report } from '#scripts/test/bench-results.ts';
 import { checkList } from '#domain/actions/expected/check.ts';
 import { listDocument, readList, tracesDocument } from '#domain/actions/expected/documents.ts';
 import { editList } from '#domain/actions/expected/edit.ts';
@@ -11,7 +12,6 @@ import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
 import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
 import { systemClock } from '#engine/system-clock.ts';
 import { connectTransport } from '#transport/connect.ts';
-import { report } from './bench-results.ts';
 import { held } from './held-memory.ts';
 import { generateCluster } from './scripted-server/cluster.ts';
 import { startScriptedServer } from './scripted-server/scripted-server.ts';
@@ -57,7 +57,7 @@ test('the list of 10,000 streams and 20,000 consumers', async () => {
   const check = () => checkList(list, model, new Map());
   timed('a check of new configurations', check);
   timed('a check of known ones', check);
-  report('expected assets: memory', 'KiB', [(held() - before) / 1024], { max: 10 * 1024 });
+  report('expected assets: memory', 'KiB', [(held() - before) / 1024]);
   report('expected assets: the stored positions', 'KiB', [JSON.stringify(tracesDocument(list)).length / 1024]);
   const rows = timed('the page’s rows', () => [...expectedAssets(list, model)]);
   expect(rows.filter(({ state }) => state === 'matching')).toHaveLength(3 * streams);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { report } from '#scripts/test/bench-results.ts';
 import { accountId } from '#domain/base/ids.ts';
 import { ModelHost } from '#engine/session/model-host.ts';
 import { tenantOf } from '#engine/tenant/tenants.ts';
-import { report } from './bench-results.ts';
 import { heldSession, recordingPage } from './engine/held-session.ts';
 import { fakeClock } from './fakes/fake-clock.ts';
 import { held } from './held-memory.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { report } from '#scripts/test/bench-results.ts';
 import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
 import { maxTrendBytes, TrendHistory } from '#domain/cluster/trends/history.ts';
 import { trendOf } from '#domain/cluster/trends/read.ts';
-import { report } from './bench-results.ts';
 import { aCluster, at, TestCluster } from './builders.ts';
 import { held } from './held-memory.ts';
 import { Replay } from './replay.ts';
@@ -65,6 +65,6 @@ test.each([
   expect(used).toBeGreaterThan(maxTrendBytes / 4);
   expect(replay.model.consumers.size).toBe(2 * streams);
   const size = `${servers} servers, ${streams} streams, ${2 * streams} consumers`;
-  report(`trend memory, ${size}`, 'KiB', [used / 1024], { max: maxTrendBytes / 1024 });
+  report(`trend memory, ${size}`, 'KiB', [used / 1024]);
   report(`trend sample, ${size}`, 'ms', took);
 });

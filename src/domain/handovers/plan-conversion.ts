@@ -53,7 +53,7 @@ export interface ConversionDraft {
 
 /** A message takes up to this much more in a file than in memory (bytes). */
 const fileOverhead = 18;
-/** What `npm run bench` holds a switch by way of a mirror to (ms). */
+/** A cautious time for a switch by way of a mirror, which `npm run bench` measures (ms). */
 const switchTime: DurationMs = 2000;
 /** The followers of a restored stream may wait for an election or two, however small it is (ms). */
 const restoreTime: DurationMs = 20_000;

@@ -3,7 +3,7 @@ import { waitFor } from '#scripts/cluster/wait.ts';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { run } from '#scripts/setup/run.ts';
-import { report } from '#testing/bench-results.ts';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { buildGoWorker, connectNatsJs } from './applications.ts';
 import { Outage } from './outage.ts';
 import { startServedCluster } from './served-cluster.ts';
@@ -40,7 +40,8 @@ it('sends failed messages again at least half as fast as the CLI publishes', { t
     times.cli.push((1000 * count) / rate);
     await outage.stop();
   }
-  const { median } = report(`nats CLI publishes ${count} with acknowledgements`, 'ms', times.cli);
+  const cli = report(`nats CLI publishes ${count} with acknowledgements`, 'ms', times.cli);
   report(`planning to send ${count} failed messages again`, 'ms', times.plan);
-  report(`sending ${count} failed messages again`, 'ms', times.run, { median: Math.round(2 * median) });
+  const own = report(`sending ${count} failed messages again`, 'ms', times.run);
+  reportRatio('sending failed messages again against the CLI', [own.median / cli.median], 2);
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
-import { report } from '#testing/bench-results.ts';
+import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { verificationLab } from './lab.ts';
 
 async function timed(act: () => Promise<void>): Promise<number> {
@@ -38,8 +38,8 @@ it.each([
       cli.push(await timed(read));
       own.push((await timed(compare)) / 3);
     }
-    const median = cli.toSorted((a, b) => a - b)[3] ?? 0;
-    report(`nats CLI reads ${count} x ${size} B`, 'ms', cli);
-    report(`verifying ${count} x ${size} B, for each replica`, 'ms', own, { median: Math.round(2 * median) });
+    const reading = report(`nats CLI reads ${count} x ${size} B`, 'ms', cli);
+    const verifying = report(`verifying ${count} x ${size} B, for each replica`, 'ms', own);
+    reportRatio(`verifying ${count} x ${size} B against the CLI`, [verifying.median / reading.median], 2);
   },
 );
