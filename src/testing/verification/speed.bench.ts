@@ -6,6 +6,9 @@ import { newestLine } from '#scripts/nats-server/lines.ts';
 import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { verificationLab } from './lab.ts';
 
+// Its first use builds it, which can take longer than a test may.
+const { path } = await ensureNatsCli();
+
 async function timed(act: () => Promise<void>): Promise<number> {
   const from = performance.now();
   await act();
@@ -19,7 +22,6 @@ it.each([
   'reads a replica of %i messages of %i bytes at least half as fast as the CLI',
   { timeout: 200_000 },
   async (count, size) => {
-    const { path } = await ensureNatsCli();
     const { create, flood, serve, server, envOf, stateOf } = await verificationLab(newestLine);
     await create('S');
     await flood((at) => `S.${at % 100}`, count, 'x'.repeat(size));
