@@ -7,7 +7,7 @@ import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
 import { leaderOf, operate } from '#testing/engine/operate.ts';
-import { startWriters } from '#testing/engine/traffic.ts';
+import { startPublishers } from '#testing/traffic.ts';
 import { createCommands } from './create-commands.ts';
 
 describeLines('2.14', '2.11')('copying streams between four %s servers', (line) => {
@@ -100,7 +100,12 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
       const { from } = move();
       expect((await permitted(page, move())).detour).toBe(true);
 
-      const writers = await startWriters(cluster, ['ONE'], 50);
+      const writers = await startPublishers(cluster, ['ONE'], {
+        suffix: '.x',
+        sendsOnce: true,
+        pauseMs: 50,
+        bodyBytes: 200,
+      });
       onTestFinished(() => writers.close());
       const members = [expect.not.stringMatching(from) as string];
       expect(await run(page, move())).toMatchObject({ kind: 'verified', result: { members } });

@@ -11,7 +11,7 @@ import { domainName, serverName, type ServerName } from '#domain/base/ids.ts';
 import { memoryLocks } from '#testing/engine/locks.ts';
 import { operate } from '#testing/engine/operate.ts';
 import { only, startTestPage, type TestPage } from '#testing/engine/test-page.ts';
-import { startWriters } from '#testing/engine/traffic.ts';
+import { startPublishers } from '#testing/traffic.ts';
 import { createCommands } from './create-commands.ts';
 
 /** Number of streams. */
@@ -151,10 +151,10 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
   it('evacuates the meta leader under traffic, with a pause, without losing an acknowledged message', async () => {
     const server = serverName(await cluster.waitForMetaLeader());
     const { ask, begun, until, ended, seen, runs, remainsOn } = await connected();
-    const writers = await startWriters(
+    const writers = await startPublishers(
       cluster,
       streams.map(({ name }) => name),
-      20,
+      { suffix: '.x', sendsOnce: true, pauseMs: 20, bodyBytes: 200 },
     );
     try {
       expect(seen(server).rows.length).toBeGreaterThan(size / 4);
@@ -177,9 +177,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
       await ended('ended', 300_000);
       await until(server, ({ remains }) => remains.kind === 'nothing', 'that nothing remains');
       await expectEmpty(server);
-      const lost = await writers.lost();
-      console.log(`${line}: ${String(writers.acknowledged())} acknowledged, ${String(lost.length)} lost`);
-      expect(lost).toEqual([]);
+      expect(await writers.lost()).toEqual([]);
     } finally {
       await writers.close();
     }

@@ -13,7 +13,7 @@ import { startReceiver } from '#testing/webhook-receiver.ts';
 import { churnConsumers, interestStream } from '#e2e/support/churn.ts';
 import { goTo, waitForHealthy } from '#e2e/support/console.ts';
 import { proceedTo, verdict } from '#e2e/support/maintenance.ts';
-import { startCountedTraffic, startPublishers } from '#e2e/support/numbered-traffic.ts';
+import { startCountedTraffic, startPublishers } from '#testing/traffic.ts';
 import { afterServices, clientUrl, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type Cluster } from '#e2e/support/world.ts';
 import { serveForScripts } from '#e2e/support/scripted-service.ts';
@@ -191,7 +191,7 @@ test('no second server is released', async ({ page }) => {
     await waits('begin n1', 'not in sync', 15);
     for (const from of ['n1', 'n3']) cluster.releaseRoute(from, 'n4');
     await succeeds('begin n1');
-    await traffic.stop();
+    await traffic.close();
   });
   await expectEachOnce();
 });

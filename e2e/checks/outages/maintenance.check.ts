@@ -6,7 +6,7 @@ import { askApp, createStream } from '#testing/account-api.ts';
 import { startReceiver } from '#testing/webhook-receiver.ts';
 import { goTo, pressEnter, waitForHealthy } from '#e2e/support/console.ts';
 import { proceedTo, step, verdict } from '#e2e/support/maintenance.ts';
-import { startPublishers, storedIn } from '#e2e/support/numbered-traffic.ts';
+import { startPublishers } from '#testing/traffic.ts';
 import { startService, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type Cluster } from '#e2e/support/world.ts';
 
@@ -74,16 +74,14 @@ for (const [scope, maintain] of Object.entries(scenes)) {
       const args = ['--webhook-file', info.outputPath('url')];
       await page.goto((await startService({ ...world.serviceOptions('admin'), args })).address);
       await waitForHealthy(page);
-      const traffic = await startPublishers(cluster, Object.keys(streams));
-      await maintain({ page, cluster, excused: traffic.excused });
+      const excused = new Set<string>();
+      const traffic = await startPublishers(cluster, Object.keys(streams), { isExcused: (name) => excused.has(name) });
+      await maintain({ page, cluster, excused });
       await proceedTo(page, 'ended');
       await expect(page.locator('[data-figure="servers"] td')).toHaveText(['5', '5']);
 
-      for (const { name, sent, longest, longestUnnamed } of await traffic.stop()) {
-        console.log(`${name}: ${sent} messages, longest pause ${longest} ms; while not named ${longestUnnamed} ms`);
-        expect(longestUnnamed, name).toBeLessThan(electionTime);
-        expect(await storedIn(cluster, name), name).toEqual(Array.from({ length: sent }, (_, at) => String(at)));
-      }
+      await traffic.expectEachOnce();
+      for (const { name, longestWait } of traffic.publishers) expect(longestWait, name).toBeLessThan(electionTime);
       expect(receiver.requests.map(({ body }) => body)).toEqual([]);
 
       // The mute has ended with the maintenance.

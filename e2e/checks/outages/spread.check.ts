@@ -3,7 +3,7 @@ import { realisticName } from '#scripts/demo/realistic.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
 import { expectClean } from '#e2e/support/axe.ts';
 import { goTo } from '#e2e/support/console.ts';
-import { startCountedTraffic } from '#e2e/support/numbered-traffic.ts';
+import { startCountedTraffic } from '#testing/traffic.ts';
 import { afterServices, startService, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type Cluster } from '#e2e/support/world.ts';
 

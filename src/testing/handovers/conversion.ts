@@ -57,13 +57,13 @@ export class Conversion {
     const client = await traffic.connect(this.old);
     const description = { description: 'Kept', metadata: { team: 'shop' }, max_bytes: 40_000_000 };
     await traffic.create(client, name, { ...description, ...this.#settings });
-    await traffic.publish(300);
+    await traffic.publisher.publish(300);
     for (const seq of [1, 7, 8, 200]) await this.delete(client, seq);
     this.#before = await readAll(client, name);
     this.#config = (await ask(client, `STREAM.INFO.${name}`))['config'] as object;
     this.#clients = [client, await traffic.connect(this.next)];
     await traffic.startWorkers(this.old);
-    traffic.startPublishing();
+    traffic.publisher.start();
     await waitFor(() => traffic.processed.size > 300, { what: 'working applications' });
     return this;
   }
@@ -78,7 +78,7 @@ export class Conversion {
 
   async delete(client: NatsConnection, seq: number): Promise<void> {
     expect(await ask(client, `STREAM.MSG.DELETE.${this.name}`, { seq })).toMatchObject({ success: true });
-    for (const [body, ack] of this.traffic.acknowledged) if (ack.seq === seq) this.#deleted.add(body);
+    for (const [body, ack] of this.traffic.publisher.acknowledged) if (ack.seq === seq) this.#deleted.add(body);
   }
 
   /** Changes the copy's settings as a person would. The judge then expects them of the new stream. */
@@ -98,7 +98,7 @@ export class Conversion {
     expect(ended).toMatchObject({ state: isBack && !ended.isReturning ? 'takenBack' : 'done', trouble: null });
     const [home, client] = isBack ? [this.old, this.#clients[0]!] : [this.next, this.#clients[1]!];
     // The plan has said that applications may need a restart. A push consumer takes only one subscriber.
-    await traffic.stopPublishing();
+    await traffic.publisher.stop();
     const forgetsIds = plan.notes.some(({ code }) => code === 'forgetsIds');
     if (
       !forgetsIds &&
@@ -124,7 +124,7 @@ export class Conversion {
       what: 'a free push consumer',
     });
     await traffic.startWorkers(home);
-    await traffic.publish(30);
+    await traffic.publisher.publish(30);
     await expect
       .poll(() => traffic.unprocessed.filter((body) => !this.#deleted.has(body)), { timeout: 60_000 })
       .toEqual([]);
@@ -174,7 +174,7 @@ export class Conversion {
     const published = all.filter(({ body }) => body.startsWith(this.traffic.name));
     expect(all.length - published.length).toBe(this.#ballast);
     const stored = mayDouble ? [...new Map(published.map((one) => [one.body, one])).values()] : published;
-    const wanted = [...this.traffic.acknowledged].filter(([body]) => !this.#deleted.has(body));
+    const wanted = [...this.traffic.publisher.acknowledged].filter(([body]) => !this.#deleted.has(body));
     expect(stored.map(({ seq, body }) => `${seq} ${body}`).sort()).toEqual(
       wanted.map(([body, { seq }]) => `${seq} ${body}`).sort(),
     );

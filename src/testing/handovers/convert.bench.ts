@@ -50,17 +50,17 @@ it('converts a stream of 1 GB in constant memory', { timeout: 1_200_000 }, async
   for (const [round, [size, added]] of Object.entries({ '250 MB': 250e6, '1 GB': 750e6 }).entries()) {
     const args = `--no-context bench js pub async big.fill --stream BIG${round} --size ${messageBytes} --msgs ${added / messageBytes} --no-progress`;
     expect((await run(path, args.split(' '), { env })).output).toContain('msgs/sec');
-    traffic.longestWait = 0;
-    traffic.startPublishing();
+    traffic.publisher.longestWait = 0;
+    traffic.publisher.start();
     const { peak, seconds } = await convert(`BIG${round}`, `BIG${round + 1}`);
-    await traffic.stopPublishing();
+    await traffic.publisher.stop();
     report(`converting ${size} by a mirror`, 's', [seconds]);
-    report(`longest wait of a publisher while ${size} is converted by a mirror`, 'ms', [traffic.longestWait]);
+    report(`longest wait of a publisher while ${size} is converted by a mirror`, 'ms', [traffic.publisher.longestWait]);
     report(`memory of the service while ${size} is converted by a mirror`, 'MiB', [peak]);
     peaks.push(peak);
   }
   const { state } = await ask(client, 'STREAM.INFO.BIG2');
-  expect(state).toMatchObject({ messages: 1e9 / messageBytes + traffic.acknowledged.size });
+  expect(state).toMatchObject({ messages: 1e9 / messageBytes + traffic.publisher.acknowledged.size });
   const { pause, peak, seconds } = await convert('BIG2', 'BIG2', 'ORDERS');
   report('converting 1 GB by a snapshot', 's', [seconds]);
   report('longest wait of a publisher while 1 GB is converted by a snapshot', 'ms', [pause]);

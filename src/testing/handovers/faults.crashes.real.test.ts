@@ -133,11 +133,11 @@ describe('under traffic', { timeout: 300_000 }, () => {
     const killed = lab.atStep(2, () => lab.service.stop('SIGKILL'));
     const { id } = await lab.start(conversion.choices);
     await killed;
-    await traffic.stopPublishing();
+    await traffic.publisher.stop();
     await home.kill(leader);
     await home.start(leader);
     await home.waitUntilHealthy(90_000);
-    await traffic.publish(5);
+    await traffic.publisher.publish(5);
     const stored = await readAll(client, name);
     expect(stored).toHaveLength(5);
     await lab.startAgain();
@@ -199,11 +199,11 @@ it.for([
     onTestFinished(() => lab.dispose());
     const conversion = await new Conversion(lab, { to }).prepare();
     const { traffic } = conversion;
-    await traffic.stopPublishing();
+    await traffic.publisher.stop();
     await conversion.addBallast();
     // The stream takes 30 MB. Its own disk holds it, and half a copy.
     const enlarge = await useSmallDisks(lab.clusters[label]!, launcher, label === 'home' ? 45 : 15);
-    traffic.startPublishing();
+    traffic.publisher.start();
     // Until it has recognised a restarted cluster, the service does not write to its audit log.
     const { id, plan } = await waitFor(() => lab.start(conversion.choices), { what: 'the start', timeoutMs: 90_000 });
     const stopped = await lab.rest(id, 240_000);

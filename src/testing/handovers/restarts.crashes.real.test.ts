@@ -91,9 +91,9 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
     });
     expect(await resumed(lab, saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'leaderDamaged' } });
     await replicas.lead(name, 'n1');
-    await traffic.stopPublishing();
+    await traffic.publisher.stop();
     const client = await traffic.connect(conversion.old);
-    expect(await readAll(client, name)).toHaveLength(traffic.acknowledged.size - 4 + 300);
+    expect(await readAll(client, name)).toHaveLength(traffic.publisher.acknowledged.size - 4 + 300);
     await lab.control(saved.id, 'abandon');
   });
 

@@ -38,7 +38,7 @@ it.for(['2.15', '2.12'] as const)(
     const link = { name: 'ORDERS', external: { api: '$JS.edge1.API' } };
     await ask(hubClient, 'STREAM.CREATE.STANDBY', { name: 'STANDBY', num_replicas: 3, mirror: link });
     await inEast.startWorkers(homes.east);
-    inEast.startPublishing();
+    inEast.publisher.start();
     const failover = { kind: 'failOver', stream: mirror, subjects: [] } as const;
     const [consumers, incidents] = [lab.page.watch('consumers', { stream: origin }), lab.page.watch('incidents')];
     await expect.poll(async () => (await lab.plan(failover)).figures).toMatchObject({ stranded: { most: 0 } });
@@ -48,9 +48,11 @@ it.for(['2.15', '2.12'] as const)(
     await expect.poll(() => lab.origins()).toMatchObject([[mirror, { consumers: { length: 3 } }]]);
 
     for (const name of east) cluster.uplinks!.hold(name);
-    const stalledAt = inEast.acknowledged.size;
-    await waitFor(() => inEast.acknowledged.size > stalledAt + 300, { what: 'messages that the mirror lacks' });
-    await inEast.stopPublishing();
+    const stalledAt = inEast.publisher.acknowledged.size;
+    await waitFor(() => inEast.publisher.acknowledged.size > stalledAt + 300, {
+      what: 'messages that the mirror lacks',
+    });
+    await inEast.publisher.stop();
     await inEast.stopWorkers();
     // The links are cut first, because a relay passes on what it holds when its connection ends.
     for (const name of east) cluster.uplinks!.cut(name);
@@ -61,7 +63,7 @@ it.for(['2.15', '2.12'] as const)(
     const { plan } = await run(failover);
     expect(plan).toMatchObject({ consumers: 3, figures: { subjects: ['orders.*'], stranded: { most: null } } });
     await inHub.startWorkers(homes.hub);
-    inHub.startPublishing();
+    inHub.publisher.start();
     await expect.poll(() => inHub.processed.size).toBeGreaterThan(600);
 
     for (const name of east) cluster.uplinks!.join(name);
@@ -91,12 +93,12 @@ it.for(['2.15', '2.12'] as const)(
     await inHub.stopWorkers();
     await inHub.startWorkers(homes.east);
     expect((await run({ kind: 'comeBack', stream: origin, until: 'mirror' })).ended.tally.recovered).toBe(0);
-    await inHub.publish(30);
-    await inHub.stopPublishing();
+    await inHub.publisher.publish(30);
+    await inHub.publisher.stop();
 
     const reader = await connectNatsJs(cluster, 'leaf1b');
     const stored = (await readAll(reader, 'ORDERS').finally(() => reader.close())).map(({ body }) => body);
-    const acknowledged = [...inEast.acknowledged.keys(), ...inHub.acknowledged.keys()];
+    const acknowledged = [...inEast.publisher.acknowledged.keys(), ...inHub.publisher.acknowledged.keys()];
     expect(stored.toSorted()).toEqual(
       [...acknowledged, ...Array.from({ length: 20 }, (_, n) => `plain-${n}`)].toSorted(),
     );

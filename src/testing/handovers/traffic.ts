@@ -1,11 +1,11 @@
 /** Applications that know what became of their messages. They use none of Conclave's code, and so can judge it. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import type { LoginName } from '#scripts/cluster/accounts.ts';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { connectNatsJs, startWorker, type WorkerApplication, type WorkerKind } from '#testing/resend/applications.ts';
+import { Publisher } from '#testing/traffic.ts';
 
 /** Where applications connect, and the stream that they use there. */
 export interface Home {
@@ -55,21 +55,24 @@ export async function readAll(client: NatsConnection, stream: string): Promise<r
 
 /** One publisher, which repeats each message until a stream has acknowledged it, and three workers. */
 export class Applications {
-  /** By body. */
-  readonly acknowledged = new Map<string, { readonly stream: string; readonly seq: number }>();
-  /** The longest time for which the publisher got no acknowledgement (ms). */
-  longestWait = 0;
+  readonly publisher: Publisher;
   readonly #workers: WorkerApplication[] = [];
   readonly #clients: NatsConnection[] = [];
-  #publishing: Promise<void> | null = null;
-  #isPublishing = false;
-  #count = 0;
 
   /** `prefix` begins its subjects, and `name` its bodies. */
   constructor(
     readonly prefix: string,
     readonly name = prefix,
-  ) {}
+  ) {
+    const send = (body: string, number: number, attempt: number) => {
+      const own = headers();
+      for (const value of ['one', 'two']) own.append('Tag', value);
+      const client = this.#clients[attempt % this.#clients.length]!;
+      const options = { msgID: body, headers: own, timeout: 1000, retries: 0 };
+      return jetstream(client).publish(`${prefix}.${consumerNames[number % 3]}`, body, options);
+    };
+    this.publisher = new Publisher(name, { send, pauseMs: 4, retryMs: 20 });
+  }
 
   /** The publisher tries each of its connections in turn, as one would that is being moved. */
   async connect({ cluster, server, login }: Home): Promise<NatsConnection> {
@@ -103,23 +106,6 @@ export class Applications {
     for (const worker of this.#workers) await worker.stop();
   }
 
-  async publish(count: number): Promise<void> {
-    for (let left = count; left > 0; left -= 50)
-      await Promise.all(Array.from({ length: Math.min(50, left) }, () => this.#publishOne()));
-  }
-
-  startPublishing(): void {
-    this.#isPublishing = true;
-    this.#publishing = (async () => {
-      while (this.#isPublishing) await Promise.all([this.#publishOne(), delay(5)]);
-    })();
-  }
-
-  async stopPublishing(): Promise<void> {
-    this.#isPublishing = false;
-    await this.#publishing;
-  }
-
   /** By body, how often the workers have processed it. */
   get processed(): ReadonlyMap<string, number> {
     const counts = new Map<string, number>();
@@ -130,7 +116,7 @@ export class Applications {
 
   get unprocessed(): readonly string[] {
     const { processed } = this;
-    return [...this.acknowledged.keys()].filter((body) => !processed.has(body));
+    return [...this.publisher.acknowledged.keys()].filter((body) => !processed.has(body));
   }
 
   get repeats(): number {
@@ -138,29 +124,8 @@ export class Applications {
   }
 
   async stop(): Promise<void> {
-    this.#isPublishing = false;
+    this.publisher.close();
     await this.stopWorkers();
     await Promise.all(this.#clients.splice(0).map((client) => client.close()));
-  }
-
-  async #publishOne(): Promise<void> {
-    const number = (this.#count += 1);
-    const body = `${this.name}-${number}`;
-    const own = headers();
-    for (const value of ['one', 'two']) own.append('Tag', value);
-    const since = performance.now();
-    for (let tries = 0; this.#clients.length > 0; tries += 1) {
-      const client = this.#clients[tries % this.#clients.length]!;
-      const options = { msgID: body, headers: own, timeout: 1000, retries: 0 };
-      const ack = await jetstream(client)
-        .publish(`${this.prefix}.${consumerNames[number % 3]}`, body, options)
-        .catch(() => null);
-      if (ack !== null) {
-        this.acknowledged.set(body, ack);
-        this.longestWait = Math.max(this.longestWait, performance.now() - since);
-        return;
-      }
-      await delay(20);
-    }
   }
 }
