@@ -10,7 +10,7 @@ const forShortLives = '--js-flags=--no-maglev --no-turbofan --single-threaded-gc
 /** What `npm test` (`@quick`) and CI run. The projects of `npm run verify` are in `e2e/checks/playwright.config.ts`. */
 export default defineConfig({
   testDir: 'e2e',
-  grepInvert: /@verify|@screens|@matrix|@check/,
+  grepInvert: /@verify/,
   globalSetup: ['newest-server', 'browser'].map((name) => `${import.meta.dirname}/scripts/test/${name}.ts`),
   // A browser with its servers keeps most of a core busy.
   workers: availableParallelism(),
@@ -18,7 +18,7 @@ export default defineConfig({
     // Real servers, which the tests of a file share or start one after the other.
     { name: 'clusters', testMatch: '**/e2e/*.e2e.ts' },
     // One test of each kind runs a second time, through the service.
-    { name: 'journeys', testMatch: '**/*.e2e.ts', grep: /@journey/, metadata: { mode: 'service' } },
+    { name: 'journeys', testMatch: '**/*.e2e.ts', grep: /@journey/ },
     // The page against a simulated cluster that each test starts. Last, because these short tests fill any gap.
     { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true },
   ],

@@ -3,9 +3,8 @@ import type { Page, Response } from '@playwright/test';
 import { changingSubject } from '#scripts/changing-subject.ts';
 import { holderOf, sampleServers } from '#testing/monitoring.ts';
 import { chooseAction } from './support/action-menu.ts';
-import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console.ts';
+import { copyRow, goTo, isServiceMode, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console.ts';
 import { expectRemoved, openRemoval } from './support/maintenance.ts';
-import { isServiceMode, pageOnly } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -108,18 +107,14 @@ test(
   },
 );
 
-test(
-  'an administrator sees the actions, and code that changes a cluster loads on first use',
-  pageOnly('the background worker'),
-  async ({ page }) => {
-    const loaded = loadedScripts(page);
-    await openHealthy(page, world, 'meta');
-    expect(changing(await loaded())).toEqual([]);
-    await page.getByRole('button', { name: 'Step down…' }).click();
-    await expect(page.getByRole('dialog')).toContainText('$JS.API.META.LEADER.STEPDOWN');
-    expect(changing(await loaded())).toContainEqual(expect.stringMatching(/^create-commands-/));
-  },
-);
+test('an administrator sees the actions, and code that changes a cluster loads on first use', async ({ page }) => {
+  const loaded = loadedScripts(page);
+  await openHealthy(page, world, 'meta');
+  expect(changing(await loaded())).toEqual([]);
+  await page.getByRole('button', { name: 'Step down…' }).click();
+  await expect(page.getByRole('dialog')).toContainText('$JS.API.META.LEADER.STEPDOWN');
+  expect(changing(await loaded())).toContainEqual(expect.stringMatching(/^create-commands-/));
+});
 
 test(
   'a failed server is removed after typing its name and the number of lost streams',

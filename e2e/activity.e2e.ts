@@ -159,3 +159,23 @@ test('a message that reached max_deliver is read and published again', { tag: '@
   await consumers.delete('JOBS', 'worker');
   await expect(page.getByTestId('deletion')).toContainText('by deployer');
 });
+
+test('failed messages are sent again, and their consumer processes them', { tag: '@verify' }, async ({ page }) => {
+  await createStream(world.cluster, { name: 'TASKS', subjects: ['tasks.>'], num_replicas: 3 });
+  await openListening(page);
+  await addConnection(page, 'APP', world.cluster.logins.app);
+  const config = { durable_name: 'printer', ack_policy: AckPolicy.Explicit, filter_subject: 'tasks.print' };
+  await (await manager()).consumers.add('TASKS', config);
+  for (const body of ['first', 'second'])
+    await deployer.jetstream().publish('tasks.print', body, retryingPublishOptions);
+  const printer = await deployer.jetstream().consumers.get('TASKS', 'printer');
+  await printer.consume({
+    callback: (message) => (message.info.deliverySequence <= 2 ? message.term() : message.ack()),
+  });
+
+  await goTo(page, 'streams/APP/TASKS/consumers/printer');
+  await page.getByRole('button', { name: 'Send 2 messages again…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: /^Send 2/ }).click();
+  await expect(dialog).toContainText('All 2 messages were processed', { timeout: 60_000 });
+});

@@ -36,82 +36,78 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test(
-  'a stream is backed up to a file and restored; stopping either leaves nothing behind',
-  { tag: '@verify' },
-  async ({ page }, info) => {
-    test.setTimeout(240_000);
-    await openDemo(page, world);
-    await goTo(page, 'streams/APP/SHELF');
-    await chooseAction(page, 'Back up…');
-    const dialog = page.getByRole('dialog');
-    // Without an account connection, the dialog shows the nats CLI commands.
-    await expect(dialog).toContainText('backup stream SHELF');
-    await expectCleanAtRest(page);
-    await addConnection(page, 'APP', world.cluster.logins.app);
+test('a stream is backed up to a file and restored; stopping either leaves nothing behind', async ({ page }, info) => {
+  test.setTimeout(240_000);
+  await openDemo(page, world);
+  await goTo(page, 'streams/APP/SHELF');
+  await chooseAction(page, 'Back up…');
+  const dialog = page.getByRole('dialog');
+  // Without an account connection, the dialog shows the nats CLI commands.
+  await expect(dialog).toContainText('backup stream SHELF');
+  await expectCleanAtRest(page);
+  await addConnection(page, 'APP', world.cluster.logins.app);
 
-    await expect(dialog).toContainText('49 messages', { timeout: 15_000 });
-    await expectCleanAtRest(page);
+  await expect(dialog).toContainText('49 messages', { timeout: 15_000 });
+  await expectCleanAtRest(page);
 
-    // Throttle the browser so that the transfer can be observed and stopped.
-    const throttled = await page.context().newCDPSession(page);
-    const slow = { offline: false, latency: 0, downloadThroughput: 3_000_000, uploadThroughput: 3_000_000 };
-    await throttled.send('Network.enable');
-    await throttled.send('Network.emulateNetworkConditions', slow);
-    const state = dialog.getByTestId('backup-state');
-    await dialog.getByRole('button', { name: 'Back up', exact: true }).click();
-    await dialog.getByRole('button', { name: 'Stop' }).click();
-    await expect(state).toHaveAttribute('data-state', 'stopped', { timeout: 30_000 });
-    await expect(dialog.getByRole('alert')).toContainText('Nothing was saved');
+  // Throttle the browser so that the transfer can be observed and stopped.
+  const throttled = await page.context().newCDPSession(page);
+  const slow = { offline: false, latency: 0, downloadThroughput: 3_000_000, uploadThroughput: 3_000_000 };
+  await throttled.send('Network.enable');
+  await throttled.send('Network.emulateNetworkConditions', slow);
+  const state = dialog.getByTestId('backup-state');
+  await dialog.getByRole('button', { name: 'Back up', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Stop' }).click();
+  await expect(state).toHaveAttribute('data-state', 'stopped', { timeout: 30_000 });
+  await expect(dialog.getByRole('alert')).toContainText('Nothing was saved');
 
-    const download = page.waitForEvent('download');
-    await dialog.getByRole('button', { name: 'Back up again' }).click();
-    await expect(state).toContainText('of about 23', { timeout: 30_000 });
-    const file = await download;
-    await expect(state).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-    await expect(state).toContainText('49 messages · 1 consumer');
-    expect(file.suggestedFilename()).toMatch(/^SHELF-\d{8}T\d{6}Z\.tar$/);
-    const path = info.outputPath('shelf.tar');
-    await file.saveAs(path);
-    expect((await readFile(path)).byteLength).toBeGreaterThan(20_000_000);
-    await expectCleanAtRest(page);
+  const download = page.waitForEvent('download');
+  await dialog.getByRole('button', { name: 'Back up again' }).click();
+  await expect(state).toContainText('of about 23', { timeout: 30_000 });
+  const file = await download;
+  await expect(state).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+  await expect(state).toContainText('49 messages · 1 consumer');
+  expect(file.suggestedFilename()).toMatch(/^SHELF-\d{8}T\d{6}Z\.tar$/);
+  const path = info.outputPath('shelf.tar');
+  await file.saveAs(path);
+  expect((await readFile(path)).byteLength).toBeGreaterThan(20_000_000);
+  await expectCleanAtRest(page);
 
-    const outside = await connectAs(world.cluster, 'app');
-    const manager = await outside.jetstreamManager();
-    const before = (await manager.streams.info('SHELF')).state;
+  const outside = await connectAs(world.cluster, 'app');
+  const manager = await outside.jetstreamManager();
+  const before = (await manager.streams.info('SHELF')).state;
 
-    await dialog.getByRole('link', { name: 'Restore a backup…' }).click();
-    const restore = page.getByTestId('restore');
-    await restore.getByLabel('Backup files').setInputFiles(path);
-    await expect(restore.getByTestId('restore-holds')).toContainText('49');
-    // An existing stream is never overwritten.
-    const send = restore.getByRole('button', { name: 'Restore SHELF' });
-    await expect(send).toHaveAttribute('aria-disabled', 'true', { timeout: 15_000 });
-    await expectCleanAtRest(page);
+  await dialog.getByRole('link', { name: 'Restore a backup…' }).click();
+  const restore = page.getByTestId('restore');
+  await restore.getByLabel('Backup files').setInputFiles(path);
+  await expect(restore.getByTestId('restore-holds')).toContainText('49');
+  // An existing stream is never overwritten.
+  const send = restore.getByRole('button', { name: 'Restore SHELF' });
+  await expect(send).toHaveAttribute('aria-disabled', 'true', { timeout: 15_000 });
+  await expectCleanAtRest(page);
 
-    await manager.streams.delete('SHELF');
-    // Enabled only once the servers have been up for a while: until then they would delete the restored consumers.
-    await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
-    await send.click();
-    const progress = page.getByTestId('restore-state');
-    await expect(progress).toContainText('Sending…', { timeout: 30_000 });
-    await progress.getByRole('button', { name: 'Stop' }).click();
-    await expect(progress).toHaveAttribute('data-state', 'stopped', { timeout: 60_000 });
-    await expect(progress.locator('[data-left]')).toHaveAttribute('data-left', /^(nothing|removed)$/);
-    await expect(manager.streams.info('SHELF')).rejects.toThrow('stream not found');
-    await expectCleanAtRest(page);
+  await manager.streams.delete('SHELF');
+  // Enabled only once the servers have been up for a while: until then they would delete the restored consumers.
+  await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
+  await send.click();
+  const progress = page.getByTestId('restore-state');
+  await expect(progress).toContainText('Sending…', { timeout: 30_000 });
+  await progress.getByRole('button', { name: 'Stop' }).click();
+  await expect(progress).toHaveAttribute('data-state', 'stopped', { timeout: 60_000 });
+  await expect(progress.locator('[data-left]')).toHaveAttribute('data-left', /^(nothing|removed)$/);
+  await expect(manager.streams.info('SHELF')).rejects.toThrow('stream not found');
+  await expectCleanAtRest(page);
 
-    await progress.getByRole('button', { name: 'Try again' }).click();
-    await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 30_000 });
-    await send.click();
-    await expect(progress).toHaveAttribute('data-state', 'done', { timeout: 90_000 });
-    await expect(progress.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
-    await expect(progress.getByRole('table')).toContainText('Messages4949');
-    await expectCleanAtRest(page);
-    const after = (await manager.streams.info('SHELF')).state;
-    expect(after).toMatchObject({ messages: before.messages, first_seq: before.first_seq, last_seq: before.last_seq });
-    await outside.close();
-    await progress.getByRole('link', { name: 'Open stream' }).click();
-    await expect(page.getByTestId('stream-title')).toContainText('SHELF');
-  },
-);
+  await progress.getByRole('button', { name: 'Try again' }).click();
+  await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 30_000 });
+  await send.click();
+  await expect(progress).toHaveAttribute('data-state', 'done', { timeout: 90_000 });
+  await expect(progress.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
+  await expect(progress.getByRole('table')).toContainText('Messages4949');
+  await expectCleanAtRest(page);
+  const after = (await manager.streams.info('SHELF')).state;
+  expect(after).toMatchObject({ messages: before.messages, first_seq: before.first_seq, last_seq: before.last_seq });
+  await outside.close();
+  await progress.getByRole('link', { name: 'Open stream' }).click();
+  await expect(page.getByTestId('stream-title')).toContainText('SHELF');
+});

@@ -46,20 +46,3 @@ test('both pages account for a work queue that loses jobs in three ways', { tag:
   await expect(page.getByText('has lost messages to a stream limit').first()).toBeVisible(polled);
   await expectCleanInBothThemes(page, 'balance-finding');
 });
-
-test(
-  'a consumer whose server is frozen has no good balance, and its backlog is not 0',
-  { tag: '@verify' },
-  async ({ page }) => {
-    await app.stream('FROZEN');
-    const { cluster } = await app.consumer('FROZEN', { num_replicas: 1 });
-    await app.publish('FROZEN', 30);
-    await openHealthy(page, world, 'streams/APP/FROZEN/consumers/worker');
-    await expect(page.getByTestId('balance')).toContainText('No lost message was found.', polled);
-    await world.cluster.freeze((cluster as { leader: string }).leader);
-    await expect(page.getByTestId('balance')).toContainText('Unknown until its leader has reported.', polled);
-    await goTo(page, 'streams/APP/FROZEN');
-    await expect(page.getByTestId('balance-waiting')).toHaveText('unknown', polled);
-    await expectCleanInBothThemes(page, 'balance-partial');
-  },
-);

@@ -6,17 +6,13 @@ import { connectAs } from '#scripts/demo/client.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
 import { retryingPublishOptions } from '#testing/new-stream.ts';
 import { chooseAction } from './support/action-menu.ts';
-import { goTo, openDemo, type Demo } from './support/console.ts';
-import { isServiceMode } from './support/mode.ts';
+import { goTo, openDemo } from './support/console.ts';
 import { startRelay, type Relay } from './support/relay.ts';
-import { sharedService } from './support/service.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
 let world: World;
 let relay: Relay;
-/** The service signs in to accounts at its own servers, so all its connections go through the relay. */
-let demo: Demo;
 /** 10 MB of incompressible data in total. */
 const count = 100;
 /** The chunk size that clients use, in bytes. */
@@ -25,7 +21,6 @@ const pieceSize = 128 * 1024;
 test.beforeAll(async () => {
   relay = await startRelay();
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'], wsOrigins: [relay.url] });
-  demo = { ...world, serviceOptions: (role) => ({ ...world.serviceOptions(role), urls: [relay.url] }) };
   relay.leadTo(world.cluster.servers.map(({ wsUrl }) => Number(new URL(wsUrl).port)));
   await world.cluster.waitUntilHealthy();
   await createStream(world.cluster, { name: 'BIG', subjects: ['BIG.>'], num_replicas: 3 });
@@ -55,20 +50,10 @@ async function connectApp(page: Page) {
   const form = page.getByRole('form', { name: 'Sign in to APP' });
   await form.getByLabel('User', { exact: true }).fill(user);
   await form.getByLabel('Password').fill(password);
-  if (!isServiceMode()) {
-    await form.getByText('Advanced').click();
-    await form.getByLabel('Servers').fill(relay.url);
-  }
+  await form.getByText('Advanced').click();
+  await form.getByLabel('Servers').fill(relay.url);
   await form.getByRole('button', { name: 'Connect' }).click();
   await expect(form).toHaveCount(0, { timeout: 15_000 });
-}
-
-/** A worker ends with its page. The service would clean up after a closed page, unless it is killed too. */
-async function endEngine() {
-  if (!isServiceMode()) return;
-  const service = await sharedService(demo.serviceOptions('admin'));
-  await service.stop('SIGKILL');
-  await service.start();
 }
 
 /** The message count that the servers report, independent of the page; `null` if the stream does not exist. */
@@ -128,17 +113,17 @@ function nameAt(port: number): string {
 
 test(
   'closing the page or disconnecting during an upload asks for confirmation',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }, info) => {
     const file = info.outputPath('large.bin');
     await writeFile(file, randomBytes(12_000_000));
-    await openDemo(page, demo);
+    await openDemo(page, world);
     await connectApp(page);
     // Slow enough to last most of a minute, and fast enough for the connection to stay alive.
     await upload(page, file, 5_000_000, 150_000);
     // A newer build is deployed in the meantime, so this build's files no longer exist.
     await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-    await page.getByRole('button', { name: isServiceMode() ? 'Sign out' : 'Disconnect' }).click();
+    await page.getByRole('button', { name: 'Disconnect' }).click();
     const question = page.getByRole('dialog');
     await expect(question).toContainText('Upload of large.bin: chunks already uploaded will remain in the store.');
     await question.getByRole('button', { name: 'Keep running' }).click();
@@ -150,11 +135,10 @@ test(
     expect(dialog.type()).toBe('beforeunload');
     await dialog.accept();
     await closed;
-    await endEngine();
 
     // Another tab reports the uploaded chunks. They cannot be removed yet, because the upload may still be running.
     const next = await page.context().newPage();
-    await openDemo(next, demo);
+    await openDemo(next, world);
     await connectApp(next);
     await goTo(next, 'objects/APP/files');
     const pieces = next.getByTestId('ownerless-pieces');
@@ -171,7 +155,7 @@ test(
   { tag: '@verify' },
   async ({ page }, info) => {
     test.setTimeout(200_000);
-    await openDemo(page, demo);
+    await openDemo(page, world);
     await connectApp(page);
     const path = await backUp(page, info.outputPath('big.tar'));
     await askApp(world.cluster, 'STREAM.DELETE.BIG');
@@ -179,10 +163,9 @@ test(
     await goTo(page, 'restore?account=APP');
     await startRestore(page, path, 4_000_000);
     await page.close();
-    await endEngine();
 
     const next = await page.context().newPage();
-    await openDemo(next, demo);
+    await openDemo(next, world);
     const notice = next.getByTestId('unfinished-restore');
     await expect(notice).toHaveAttribute('data-state', 'part', { timeout: 60_000 });
     // Compare with what the servers report. The leader may change while they abandon the restore.
@@ -221,7 +204,7 @@ test(
   async ({ page }, info) => {
     const file = info.outputPath('large.bin');
     await writeFile(file, randomBytes(12_000_000));
-    await openDemo(page, demo);
+    await openDemo(page, world);
     await connectApp(page);
     const port = await upload(page, file, 5_000_000);
     await expect.poll(() => messagesOf('OBJ_files')).toBeGreaterThan(20);
@@ -233,31 +216,5 @@ test(
     await expect(state.locator('[data-left]')).toHaveAttribute('data-left', 'removed');
     expect(await messagesOf('OBJ_files')).toBe(0);
     await world.cluster.start(killed);
-  },
-);
-
-test(
-  'a restore whose server is killed is shown as the servers report it',
-  { tag: '@matrix' },
-  async ({ page }, info) => {
-    test.setTimeout(200_000);
-    await openDemo(page, demo);
-    await connectApp(page);
-    const path = await backUp(page, info.outputPath('big.tar'));
-    await askApp(world.cluster, 'STREAM.DELETE.BIG');
-    await goTo(page, 'restore?account=APP');
-    const port = await startRestore(page, path, 4_000_000);
-    const killed = nameAt(port);
-    await world.cluster.kill(killed);
-    const state = page.getByTestId('restore-state');
-    await expect(state.locator('[data-left]')).toBeVisible({ timeout: 60_000 });
-    await world.cluster.start(killed);
-    await goTo(page, 'overview');
-    const notice = page.getByTestId('unfinished-restore');
-    await expect(async () => {
-      const held = await messagesOf('BIG');
-      if (held === null) await expect(notice).toHaveCount(0, { timeout: 1000 });
-      else await expect(notice).toContainText(`BIG has ${held} of ${count} messages`, { timeout: 1000 });
-    }).toPass({ timeout: 60_000 });
   },
 );

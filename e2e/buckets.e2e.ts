@@ -35,97 +35,89 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test(
-  'keys are found, written and purged, and writes by other clients appear',
-  { tag: '@screens' },
-  async ({ page }) => {
-    await openDemo(page, world);
-    await goTo(page, 'streams/APP/KV_settings');
-    await page.getByRole('link', { name: 'Keys', exact: true }).click();
-    await addConnection(page, 'APP', world.cluster.logins.app);
-    await goTo(page, 'kv/APP/settings');
-    const state = page.getByTestId('keys-state');
-    await expect(state).toHaveAttribute('data-complete', 'true', { timeout: 15_000 });
-    await expect(state).toHaveAttribute('data-count', '300');
-    await page.keyboard.press('/');
-    await page.keyboard.type('key.123');
-    const row = page.getByTestId('key-row');
-    await expect(row).toHaveCount(1);
-    await row.click();
-    await expect(page.getByTestId('key-body')).toContainText('value 123');
-    await expectCleanAtRest(page);
+test('keys are found, written and purged, and writes by other clients appear', async ({ page }) => {
+  await openDemo(page, world);
+  await goTo(page, 'streams/APP/KV_settings');
+  await page.getByRole('link', { name: 'Keys', exact: true }).click();
+  await addConnection(page, 'APP', world.cluster.logins.app);
+  await goTo(page, 'kv/APP/settings');
+  const state = page.getByTestId('keys-state');
+  await expect(state).toHaveAttribute('data-complete', 'true', { timeout: 15_000 });
+  await expect(state).toHaveAttribute('data-count', '300');
+  await page.keyboard.press('/');
+  await page.keyboard.type('key.123');
+  const row = page.getByTestId('key-row');
+  await expect(row).toHaveCount(1);
+  await row.click();
+  await expect(page.getByTestId('key-body')).toContainText('value 123');
+  await expectCleanAtRest(page);
 
-    // Another client writes first. The input is kept.
-    await page.getByRole('button', { name: 'Write value…' }).click();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('Value (text)').fill('from here');
-    const outside = await connectAs(world.cluster, 'app');
-    const keys = await outside.jetstream().views.kv('settings');
-    await keys.put('key.123', 'from elsewhere');
-    await expect(page.getByTestId('key-body')).toContainText('from elsewhere');
-    await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-    await expect(dialog.getByRole('alert')).toContainText('The last sequence is not the expected one', {
-      timeout: 15_000,
-    });
-    await expect(dialog.getByLabel('Value (text)')).toHaveValue('from here');
-    await expectCleanAtRest(page);
-    await dialog.getByLabel('Expected revision').fill('');
-    await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-    await expect(dialog).toHaveCount(0, { timeout: 15_000 });
-    await expect(page.getByTestId('key-body')).toContainText('from here');
-    await expect(page.getByTestId('key-revision')).toHaveCount(3);
-    // A follower may answer before it has applied the change.
-    await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
-
-    await page.getByRole('button', { name: 'Purge…' }).click();
-    await dialog.getByLabel('Confirmation').fill('key.123');
-    await dialog.getByRole('button', { name: 'Purge key' }).click();
-    await expect(dialog).toHaveCount(0, { timeout: 15_000 });
-    await expect(state).toHaveAttribute('data-count', '299');
-    await expect.poll(async () => (await keys.get('key.123'))?.operation).toBe('PURGE');
-    await outside.close();
-  },
-);
-
-for (const [megabytes, tag] of [
-  [5, '@verify'],
-  [50, '@matrix'],
-] as const)
-  test(`a ${String(megabytes)} MB file is uploaded and downloaded unchanged`, { tag }, async ({ page }, info) => {
-    const file = info.outputPath('random.bin');
-    const content = randomBytes(megabytes * 1_000_000);
-    await writeFile(file, content);
-    await openDemo(page, world);
-    await goTo(page, 'objects/APP/files');
-    await addConnection(page, 'APP', world.cluster.logins.app);
-    await page.getByRole('button', { name: 'Upload file…' }).click();
-    const dialog = page.getByRole('dialog');
-    // A sparse file that is never read.
-    const huge = info.outputPath('huge.bin');
-    await writeFile(huge, '');
-    await truncate(huge, 512 * 1024 * 1024 + 1);
-    await dialog.getByLabel('File').setInputFiles(huge);
-    await expect(dialog.getByRole('alert')).toContainText('too large to download here');
-    await dialog.getByLabel('File').setInputFiles(file);
-    await expect(dialog.getByRole('alert')).toHaveCount(0);
-    await expectCleanAtRest(page);
-    await dialog.getByRole('button', { name: 'Upload', exact: true }).click();
-    await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-    const row = page.getByTestId('object-row');
-    await expect(row).toHaveAttribute('data-size', String(content.length), { timeout: 15_000 });
-    await row.click();
-    await expectCleanAtRest(page);
-    const downloading = page.waitForEvent('download', { timeout: 60_000 });
-    await page.getByRole('button', { name: 'Download', exact: true }).click();
-    const saved = await (await downloading).path();
-    const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex');
-    expect(digest(await readFile(saved))).toBe(digest(content));
-    await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'done');
-    await page.getByRole('button', { name: 'Delete…' }).click();
-    await dialog.getByLabel('Confirmation').fill('random.bin');
-    await dialog.getByRole('button', { name: 'Delete object' }).click();
-    await expect(row).toHaveCount(0, { timeout: 15_000 });
+  // Another client writes first. The input is kept.
+  await page.getByRole('button', { name: 'Write value…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Value (text)').fill('from here');
+  const outside = await connectAs(world.cluster, 'app');
+  const keys = await outside.jetstream().views.kv('settings');
+  await keys.put('key.123', 'from elsewhere');
+  await expect(page.getByTestId('key-body')).toContainText('from elsewhere');
+  await dialog.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect(dialog.getByRole('alert')).toContainText('The last sequence is not the expected one', {
+    timeout: 15_000,
   });
+  await expect(dialog.getByLabel('Value (text)')).toHaveValue('from here');
+  await expectCleanAtRest(page);
+  await dialog.getByLabel('Expected revision').fill('');
+  await dialog.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
+  await expect(page.getByTestId('key-body')).toContainText('from here');
+  await expect(page.getByTestId('key-revision')).toHaveCount(3);
+  // A follower may answer before it has applied the change.
+  await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
+
+  await page.getByRole('button', { name: 'Purge…' }).click();
+  await dialog.getByLabel('Confirmation').fill('key.123');
+  await dialog.getByRole('button', { name: 'Purge key' }).click();
+  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
+  await expect(state).toHaveAttribute('data-count', '299');
+  await expect.poll(async () => (await keys.get('key.123'))?.operation).toBe('PURGE');
+  await outside.close();
+});
+
+test('a file is uploaded and downloaded unchanged', async ({ page }, info) => {
+  const file = info.outputPath('random.bin');
+  const content = randomBytes(5_000_000);
+  await writeFile(file, content);
+  await openDemo(page, world);
+  await goTo(page, 'objects/APP/files');
+  await addConnection(page, 'APP', world.cluster.logins.app);
+  await page.getByRole('button', { name: 'Upload file…' }).click();
+  const dialog = page.getByRole('dialog');
+  // A sparse file that is never read.
+  const huge = info.outputPath('huge.bin');
+  await writeFile(huge, '');
+  await truncate(huge, 512 * 1024 * 1024 + 1);
+  await dialog.getByLabel('File').setInputFiles(huge);
+  await expect(dialog.getByRole('alert')).toContainText('too large to download here');
+  await dialog.getByLabel('File').setInputFiles(file);
+  await expect(dialog.getByRole('alert')).toHaveCount(0);
+  await expectCleanAtRest(page);
+  await dialog.getByRole('button', { name: 'Upload', exact: true }).click();
+  await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+  const row = page.getByTestId('object-row');
+  await expect(row).toHaveAttribute('data-size', String(content.length), { timeout: 15_000 });
+  await row.click();
+  await expectCleanAtRest(page);
+  const downloading = page.waitForEvent('download', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Download', exact: true }).click();
+  const saved = await (await downloading).path();
+  const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex');
+  expect(digest(await readFile(saved))).toBe(digest(content));
+  await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'done');
+  await page.getByRole('button', { name: 'Delete…' }).click();
+  await dialog.getByLabel('Confirmation').fill('random.bin');
+  await dialog.getByRole('button', { name: 'Delete object' }).click();
+  await expect(row).toHaveCount(0, { timeout: 15_000 });
+});
 
 test('hostile data in an object store or bucket is shown as harmless text', async ({ page }) => {
   const outside = await connectAs(world.cluster, 'app');

@@ -69,7 +69,7 @@ test('a run names the streams that it leaves out, and spares one that was replac
   expect(await messages('SINGLE')).toMatchObject({ messages: 0 });
 });
 
-test('a dead server’s peer is removed from 13 streams in one run', { tag: '@matrix' }, async ({ page }) => {
+test('a dead server’s peer is removed from 13 streams in one run', { tag: '@verify' }, async ({ page }) => {
   test.setTimeout(400_000);
   world = await startWorld({ names: ['n1', 'n2', 'n3', 'n4'], fill: false });
   // While n4 is down, every stream is placed on the other three.
@@ -99,7 +99,7 @@ test('a dead server’s peer is removed from 13 streams in one run', { tag: '@ma
 
 test(
   'streams are stepped down, scaled and deleted together, and a run can be stopped',
-  { tag: '@matrix' },
+  { tag: '@verify' },
   async ({ page }) => {
     test.setTimeout(300_000);
     world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });

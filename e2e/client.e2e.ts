@@ -25,7 +25,7 @@ const messages = async () => (await sampleServers(world.cluster)).streams.get('O
 
 test(
   'messages are published singly and in bulk, then fetched and acknowledged manually',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     await logIn(page, world, system);
     await goTo(page, 'streams/ORDERS/THREE');
@@ -102,7 +102,7 @@ test(
   },
 );
 
-test('a rollup is confirmed as a purge, and the audit log shows it', { tag: '@verify' }, async ({ page }) => {
+test('a rollup is confirmed as a purge, and the audit log shows it', async ({ page }) => {
   const name = 'LEDGER_OF_ALL_PAYMENTS_IN_THE_EUROPEAN_REGION_2026';
   const subject = 'ledger.payments.europe.customer-0123456789-0123456789-0123456789-0123456789.balance';
   await createStream(world.cluster, { name, subjects: ['ledger.>'], allow_rollup_hdrs: true }, 'orders');

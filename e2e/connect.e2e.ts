@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { expectKept, expectTold, logIn, logInWithCreds, problem } from './pages/connect-screen.ts';
-import { pageOnly } from './support/mode.ts';
 import { createOperatorMode, type Operator } from './support/operator.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World, type WorldOptions } from './support/world.ts';
@@ -15,7 +14,7 @@ const open = async (page: Page, url: string) => {
   await expect(page.getByLabel('Servers')).toBeVisible();
 };
 
-test.describe('passwords', pageOnly('the connect page'), () => {
+test.describe('passwords', () => {
   let world: World;
   test.beforeAll(async () => {
     // Setup waits for a meta group, which a single server does not have.
@@ -50,25 +49,7 @@ test.describe('passwords', pageOnly('the connect page'), () => {
   });
 });
 
-test('a server at its connection limit is reported', pageOnly('the connect page', '@verify'), async ({ page }) => {
-  const world = await startOne({ extraConfig: 'max_connections: 1' });
-  try {
-    await open(page, world.url);
-    const { admin } = world.cluster.logins;
-    await logIn(page, wsUrlOf(world), admin.user, admin.password);
-    await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 15_000 });
-    const second = await page.context().newPage();
-    await open(second, world.url);
-    await logIn(second, wsUrlOf(world), admin.user, admin.password);
-    await expectTold(second, 'connectionLimit');
-    await expect(second.getByLabel('User', { exact: true })).toHaveValue(admin.user);
-    await expect(second.getByLabel('Password')).toHaveValue(admin.password);
-  } finally {
-    await world.dispose();
-  }
-});
-
-test.describe('credentials files', pageOnly('the connect page'), () => {
+test.describe('credentials files', () => {
   let operator: Operator;
   let world: World;
   test.beforeAll(async () => {

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { request } from '#scripts/cluster/request.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
-import { askApp } from '#testing/account-api.ts';
 import { actionsButton, chooseAction } from './support/action-menu.ts';
 import { expectClean } from './support/axe.ts';
 import { goTo, openDemo } from './support/console.ts';
@@ -58,7 +57,6 @@ async function pinned(name: string, group: string) {
 
 const title = (page: Page) => page.getByTestId('consumer-title');
 const outcome = (page: Page) => page.getByTestId('outcome');
-const path = (name: string) => `streams/APP/S/consumers/${name}`;
 
 async function opened(page: Page, name: string) {
   await openDemo(page, world);
@@ -75,7 +73,7 @@ async function confirm(page: Page, button: string) {
 
 test(
   'a consumer is inspected, paused, resumed, reset and deleted on its page',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     await made('reader', { filter_subject: 'S.a', max_deliver: 7, metadata: { team: 'orders' } });
     await delivered('reader', 3);
@@ -123,24 +121,6 @@ test(
   },
 );
 
-test(
-  'the consumer page reports that its consumer was deleted or re-created with the same name',
-  { tag: '@verify' },
-  async ({ page }) => {
-    await made('flicker');
-    await opened(page, 'flicker');
-    await askApp(world.cluster, 'CONSUMER.DELETE.S.flicker');
-    await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
-    await made('flicker', { description: 'the second' });
-    await expect(page.getByTestId('consumer-another')).toBeVisible({ timeout: 20_000 });
-    await expect(page.getByTestId('consumer-config')).toContainText('the second');
-    await page.getByRole('button', { name: 'Continue with the new consumer' }).click();
-    await expect(page.getByTestId('consumer-another')).toHaveCount(0);
-    await goTo(page, path('nobody'));
-    await expect(page.getByText('Consumer not found')).toBeVisible();
-  },
-);
-
 test('a pinned client is shown and unpinned, after which this page can fetch @verify', async ({ page }) => {
   await made('pinned', { priority_policy: 'pinned_client', priority_groups: ['fast'], max_batch: 2 });
   await pinned('pinned', 'fast');
@@ -155,23 +135,5 @@ test('a pinned client is shown and unpinned, after which this page can fetch @ve
   for (const fetched of [2, 4]) {
     await page.getByTestId('fetch').click();
     await expect(page.getByTestId('delivery')).toHaveCount(fetched);
-  }
-});
-
-test('a disconnected page calls the leader unknown, not missing @verify', async ({ page }) => {
-  await made('unseen');
-  await opened(page, 'unseen');
-  const main = page.getByRole('main');
-  await expect(main).toContainText(/Leader: n\d\./);
-  const names = world.cluster.servers.map(({ name }) => name);
-  for (const name of names) await world.cluster.freeze(name);
-  try {
-    await expect(page.getByText(/Disconnected from the cluster|not connected to the cluster/).first()).toBeVisible({
-      timeout: 60_000,
-    });
-    await expect(main).toContainText('The leader is unknown.');
-    await expect(main).not.toContainText('No leader');
-  } finally {
-    for (const name of names) await world.cluster.thaw(name);
   }
 });

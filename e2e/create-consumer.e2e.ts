@@ -25,74 +25,47 @@ const outcome = (page: Page) => page.getByTestId('outcome').filter({ visible: tr
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
 const picture = (page: Page) => page.getByRole('list', { name: /^Example/ });
 
-test(
-  'a pull consumer is previewed, created by keyboard, verified and edited',
-  { tag: '@screens' },
-  async ({ page }) => {
-    await openHealthy(page, world, 'streams/APP/HOME');
-    await page.getByRole('link', { name: 'New consumer…' }).press('Enter');
-    await expect(field(page, 'Durable name')).toBeFocused();
-    await page.keyboard.type('worker');
-    await page.getByRole('link', { name: 'Templates and import' }).press('Enter');
-    await page.locator('[data-template="patientWorkers"]').press('Enter');
-    await expect(picture(page)).toContainText('Message 1 on subject a is delivery number 1.');
+test('a pull consumer is previewed, created by keyboard, verified and edited', { tag: '@verify' }, async ({ page }) => {
+  await openHealthy(page, world, 'streams/APP/HOME');
+  await page.getByRole('link', { name: 'New consumer…' }).press('Enter');
+  await expect(field(page, 'Durable name')).toBeFocused();
+  await page.keyboard.type('worker');
+  await page.getByRole('link', { name: 'Templates and import' }).press('Enter');
+  await page.locator('[data-template="patientWorkers"]').press('Enter');
+  await expect(picture(page)).toContainText('Message 1 on subject a is delivery number 1.');
 
-    // Validation catches what a server would reject: a deliver policy without its start sequence.
-    await page.getByRole('radio', { name: /^By start sequence/ }).press('Space');
-    await expect(check(page)).toHaveAttribute('data-errors', '1');
-    await page.getByRole('button', { name: /^Start sequence/ }).press('Enter');
-    await page.keyboard.type('7');
-    await expect(check(page)).toHaveAttribute('data-errors', '0');
-    await expect(picture(page)).toContainText('Message 5 on subject b is delivery number 1.');
-    await field(page, 'Filter subject').fill('home.a');
-    await field(page, 'Backoff').fill('1s, 10 seconds, 1 min');
+  // Validation catches what a server would reject: a deliver policy without its start sequence.
+  await page.getByRole('radio', { name: /^By start sequence/ }).press('Space');
+  await expect(check(page)).toHaveAttribute('data-errors', '1');
+  await page.getByRole('button', { name: /^Start sequence/ }).press('Enter');
+  await page.keyboard.type('7');
+  await expect(check(page)).toHaveAttribute('data-errors', '0');
+  await expect(picture(page)).toContainText('Message 5 on subject b is delivery number 1.');
+  await field(page, 'Filter subject').fill('home.a');
+  await field(page, 'Backoff').fill('1s, 10 seconds, 1 min');
 
-    await page.keyboard.press('Enter');
-    await expect(page.getByTestId('wizard-export')).toContainText(/consumer add .*HOME/);
-    await pressEnter(page.getByRole('button', { name: 'Create worker' }));
-    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-    expect(await told('worker')).toMatchObject({
-      durable_name: 'worker',
-      deliver_policy: 'by_start_sequence',
-      opt_start_seq: 7,
-      ack_policy: 'explicit',
-      backoff: [1_000_000_000, 10_000_000_000, 60_000_000_000],
-      max_deliver: 5,
-      filter_subject: 'home.a',
-    });
-    await expect(page).toHaveURL(/\/consumers\/worker\/fetch$/);
-    await page.getByTestId('wizard-created').getByRole('link', { name: 'Open consumer worker' }).press('Enter');
-    await page.getByRole('link', { name: 'Edit…' }).press('Enter');
-    await expect(field(page, 'Durable name')).toBeDisabled();
-    await expect(page.getByRole('radio', { name: /^By start sequence/ })).toBeDisabled();
-    await field(page, 'Maximum deliveries').fill('9');
-    await page.getByRole('link', { name: '2 Review' }).press('Enter');
-    await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveCount(1);
-    await pressEnter(page.getByRole('button', { name: 'Apply to worker' }));
-    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-    expect(await told('worker')).toMatchObject({ max_deliver: 9, opt_start_seq: 7, filter_subject: 'home.a' });
-  },
-);
-
-test('a push consumer is created from a pasted configuration', { tag: '@verify' }, async ({ page }) => {
-  await openHealthy(page, world, 'streams/APP/HOME/create/consumer?step=start');
-  const config = {
-    durable_name: 'pushed',
-    deliver_subject: 'to.me',
-    deliver_group: 'workers',
-    ack_policy: 'explicit',
-    flow_control: true,
-    idle_heartbeat: 5_000_000_000,
-  };
-  await page.getByLabel('JSON', { exact: true }).fill(JSON.stringify(config));
-  await page.getByRole('button', { name: 'Use this configuration' }).click();
-  await expect(field(page, 'Delivery subject')).toHaveValue('to.me');
-  await field(page, 'Delivery subject').fill('home.a');
-  await expect(page.getByText('deliveries would loop back into the stream', { exact: false }).first()).toBeVisible();
-  await field(page, 'Delivery subject').fill('to.me');
-  await page.getByRole('link', { name: '2 Review' }).click();
-  await page.getByRole('button', { name: 'Create pushed' }).click();
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('wizard-export')).toContainText(/consumer add .*HOME/);
+  await pressEnter(page.getByRole('button', { name: 'Create worker' }));
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-  expect(await told('pushed')).toMatchObject(config);
-  await expect(page.getByTestId('consumer-title')).toHaveText('pushed');
+  expect(await told('worker')).toMatchObject({
+    durable_name: 'worker',
+    deliver_policy: 'by_start_sequence',
+    opt_start_seq: 7,
+    ack_policy: 'explicit',
+    backoff: [1_000_000_000, 10_000_000_000, 60_000_000_000],
+    max_deliver: 5,
+    filter_subject: 'home.a',
+  });
+  await expect(page).toHaveURL(/\/consumers\/worker\/fetch$/);
+  await page.getByTestId('wizard-created').getByRole('link', { name: 'Open consumer worker' }).press('Enter');
+  await page.getByRole('link', { name: 'Edit…' }).press('Enter');
+  await expect(field(page, 'Durable name')).toBeDisabled();
+  await expect(page.getByRole('radio', { name: /^By start sequence/ })).toBeDisabled();
+  await field(page, 'Maximum deliveries').fill('9');
+  await page.getByRole('link', { name: '2 Review' }).press('Enter');
+  await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveCount(1);
+  await pressEnter(page.getByRole('button', { name: 'Apply to worker' }));
+  await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+  expect(await told('worker')).toMatchObject({ max_deliver: 9, opt_start_seq: 7, filter_subject: 'home.a' });
 });

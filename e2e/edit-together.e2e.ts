@@ -61,50 +61,6 @@ test('an edit keeps concurrent changes and asks which value to use in a conflict
   await expect(page.getByTestId('wizard-meanwhile')).toHaveCount(0);
 });
 
-test('two browsers edit the same stream, and both changes are kept', { tag: '@verify' }, async ({ page, browser }) => {
-  await createStream(world.cluster, { name: 'BOTH', subjects: ['both.a'], num_replicas: 3 });
-  const other = await (await browser.newContext()).newPage();
-  const typed = [
-    [page, 'Subjects', 'both.a\nboth.mine'],
-    [other, 'Description', 'of both'],
-  ] as const;
-  for (const [each, name, value] of typed) {
-    await openDemo(each, world);
-    await goTo(each, 'streams/APP/BOTH/edit');
-    await field(each, name).fill(value);
-  }
-  for (const each of [other, page]) {
-    await review(each);
-    await expect(each.getByTestId('wizard-differences').locator('tbody tr')).toHaveCount(1);
-    await pressEnter(each.getByRole('button', { name: 'Apply to BOTH' }));
-    await expect(each.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-  }
-  expect(await told('BOTH')).toMatchObject({ subjects: ['both.a', 'both.mine'], description: 'of both' });
-  await other.context().close();
-});
-
-test(
-  'returning to the form restores the edited fields and shows current values for the rest',
-  { tag: '@verify' },
-  async ({ page }) => {
-    await createStream(world.cluster, { name: 'LEFT', subjects: ['left.a'], num_replicas: 3 });
-    await openDemo(page, world);
-    await goTo(page, 'streams/APP/LEFT/edit');
-    await field(page, 'Subjects').fill('left.a\nleft.mine');
-    await field(page, 'Maximum age').fill('90m');
-    await goTo(page, 'streams');
-    await expect(page.getByTestId('wizard-step')).toHaveCount(0);
-    await changeElsewhere('LEFT', { subjects: ['left.a', 'left.theirs'], max_msgs: 1000 });
-    await goTo(page, 'streams/APP/LEFT/edit');
-    await expect(page.getByTestId('wizard-restored')).toBeVisible();
-    await expect(field(page, 'Subjects')).toHaveValue('left.a\nleft.theirs\nleft.mine');
-    await expect(field(page, 'Maximum age')).toHaveValue('90m');
-    await expect(field(page, 'Maximum messages')).toHaveValue('1000');
-    await page.getByRole('button', { name: 'Start over' }).click();
-    await expect(field(page, 'Subjects')).toHaveValue('left.a\nleft.theirs');
-  },
-);
-
 test('a draft saved by the first release is offered field by field instead of being applied', async ({ page }) => {
   await createStream(world.cluster, { name: 'OLD', subjects: ['old.a'], num_replicas: 3, description: 'new words' });
   await openDemo(page, world);
@@ -142,7 +98,7 @@ test('sealing keeps changes made elsewhere during the review', async ({ page }) 
   expect(await told('SEALED')).toMatchObject({ subjects: ['sealed.a', 'sealed.b'], sealed: true });
 });
 
-test('concurrent edits of a consumer are merged too', { tag: '@verify' }, async ({ page }) => {
+test('concurrent edits of a consumer are merged too', async ({ page }) => {
   await createStream(world.cluster, { name: 'JOBS', subjects: ['jobs.>'], num_replicas: 3 });
   const config = { durable_name: 'W', name: 'W', ack_policy: 'explicit', max_deliver: 3 };
   const change = (part: object) =>

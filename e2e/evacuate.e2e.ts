@@ -39,7 +39,7 @@ const create = (name: string, replicas: number, tags: readonly string[] = []) =>
 
 test(
   'an evacuation can be paused and resumed, and shows what remains and the page’s verdict',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     test.setTimeout(240_000);
     // Enough streams to pause before the end: two move at a time, in under a second on an idle machine.

@@ -26,10 +26,10 @@ test.afterEach(async () => {
 });
 
 /** Runs what `npm run example:embed` runs, and resolves with the address that it prints. */
-async function start(...args: string[]): Promise<string> {
+async function start(): Promise<string> {
   const { path } = await ensureNatsServer({ line: newestLine });
   const env = { ...process.env, CONCLAVE_DEMOS: demos, NATS_SERVER: path };
-  example = spawn(process.execPath, ['scripts/example-embed.ts', '--port', '0', ...args], { cwd: root, env });
+  example = spawn(process.execPath, ['scripts/example-embed.ts', '--port', '0'], { cwd: root, env });
   ended = once(example, 'exit');
   let output = '';
   return new Promise((resolve, reject) => {
@@ -97,38 +97,30 @@ const isListening = (url: string) =>
     () => false,
   );
 
-for (const { way, args, signal, tag } of [
-  { way: 'the service', args: [], signal: 'SIGINT', tag: ['@verify'] },
-  { way: 'NATS JWTs', args: ['--static'], signal: 'SIGTERM', tag: ['@matrix'] },
-] as const)
-  test(
-    `with ${way}, a tenant works in the host page, and nothing outlives ${signal}`,
-    { tag: [...tag] },
-    async ({ page }) => {
-      const address = await start(...args);
-      const errors = hostErrors(page);
-      await page.goto(address);
-      await expectHostState(page, 'live');
-      await expect(page).toHaveURL(/\/jetstream\/overview$/);
-      await followLinksBothWays(page);
-      await createPublishAndRead(page);
+test('a tenant works in the host page, and nothing outlives SIGINT', { tag: '@verify' }, async ({ page }) => {
+  const address = await start();
+  const errors = hostErrors(page);
+  await page.goto(address);
+  await expectHostState(page, 'live');
+  await expect(page).toHaveURL(/\/jetstream\/overview$/);
+  await followLinksBothWays(page);
+  await createPublishAndRead(page);
 
-      await expectClean(page);
-      await page.getByRole('button', { name: 'Dark' }).click();
-      await expect(frameOf(page).locator('html')).toHaveAttribute('data-theme', 'dark');
-      expect(errors).toEqual([]);
+  await expectClean(page);
+  await page.getByRole('button', { name: 'Dark' }).click();
+  await expect(frameOf(page).locator('html')).toHaveAttribute('data-theme', 'dark');
+  expect(errors).toEqual([]);
 
-      const conclave = (await page.locator('conclave-console').getAttribute('src'))!;
-      await page.getByRole('button', { name: 'Sign out' }).click();
-      await expect(page.getByRole('heading', { name: 'You have signed out' })).toBeVisible();
-      await expect(frameOf(page).getByText('REFUNDS')).toHaveCount(0);
-      expect(await page.evaluate(async () => (await fetch('/api/token', { method: 'POST' })).status)).toBe(401);
+  const conclave = (await page.locator('conclave-console').getAttribute('src'))!;
+  await page.getByRole('button', { name: 'Sign out' }).click();
+  await expect(page.getByRole('heading', { name: 'You have signed out' })).toBeVisible();
+  await expect(frameOf(page).getByText('REFUNDS')).toHaveCount(0);
+  expect(await page.evaluate(async () => (await fetch('/api/token', { method: 'POST' })).status)).toBe(401);
 
-      const monitors = (await askDemo(1, { action: 'status' }, demos)).text.match(/http:\S+/g) ?? [];
-      const all = [address, conclave, ...monitors];
-      expect(await Promise.all(all.map(isListening))).toEqual(Array<boolean>(7).fill(true));
-      example.kill(signal);
-      expect(await ended).toEqual([0, null]);
-      expect(await Promise.all(all.map(isListening))).not.toContain(true);
-    },
-  );
+  const monitors = (await askDemo(1, { action: 'status' }, demos)).text.match(/http:\S+/g) ?? [];
+  const all = [address, conclave, ...monitors];
+  expect(await Promise.all(all.map(isListening))).toEqual(Array<boolean>(7).fill(true));
+  example.kill('SIGINT');
+  expect(await ended).toEqual([0, null]);
+  expect(await Promise.all(all.map(isListening))).not.toContain(true);
+});

@@ -3,7 +3,6 @@ import { connectAs } from '#scripts/demo/client.ts';
 import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
 import { expectCleanAtRest } from './support/axe.ts';
 import { goTo, openDemo, saveExpected } from './support/console.ts';
-import { actorName } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -30,7 +29,7 @@ async function createAgain(page: Page, confirm: string) {
   await page.keyboard.press('Escape');
 }
 
-test('what an application deletes is named, and comes back where it was', { tag: '@screens' }, async ({ page }) => {
+test('what an application deletes is named, and comes back where it was', { tag: '@verify' }, async ({ page }) => {
   test.setTimeout(150_000);
   const deployer = await connectAs(world.cluster, 'app', undefined, 'deployer');
   const next = async () => (await deployer.jetstream().consumers.get('JOBS', 'worker')).next({ expires: 20_000 });
@@ -45,7 +44,7 @@ test('what an application deletes is named, and comes back where it was', { tag:
   await expect(page.getByTestId('stream-row')).toHaveCount(2);
   await page.getByRole('link', { name: 'Expected assets' }).click();
   await saveExpected(page);
-  await expect(page.getByTestId('expected-saved')).toContainText(new RegExp(`Saved at .* by ${actorName()}\\.`));
+  await expect(page.getByTestId('expected-saved')).toContainText(/Saved at .* by admin\./);
   await expect(page.locator('[data-testid="expected-row"][data-state="matching"]')).toHaveCount(3);
 
   const { streams, consumers } = await deployer.jetstreamManager({ timeout: 20_000 });

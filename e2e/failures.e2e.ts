@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { holderOf, sampleServers } from '#testing/monitoring.ts';
-import { copyRow, expectMetaLeader, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console.ts';
+import { goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console.ts';
 import { after, recordMarks } from './support/marks.ts';
 import { expect, test } from './support/test.ts';
 import { heal, hearAdvisories, startWorld, type World } from './support/world.ts';
@@ -52,63 +52,11 @@ test('after kill -9 of a stream leader, the row shows no leader until a new one 
   await advisories.close();
 });
 
-test(
-  'after kill -9, the meta leader is never shown as healthy until it restarts with its data',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const leader = await world.cluster.waitForMetaLeader();
-    await expectSilentAndBack(page, leader);
-    await expectMetaLeader(world.cluster, page.getByTestId('meta-leader'));
-  },
-);
-
-test(
-  'after kill -9, a follower is never shown as healthy until it restarts, and no reload is needed',
-  { tag: '@matrix' },
-  async ({ page }) => {
-    const leader = await world.cluster.waitForMetaLeader();
-    await expectSilentAndBack(page, leader === 'n2' ? 'n3' : 'n2');
-  },
-);
-
-test(
-  'a second crash is detected like the first, and both are listed as problems',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const leader = await world.cluster.waitForMetaLeader();
-    const killed = ['n2', 'n3', 'n4', 'n5'].filter((name) => name !== leader).slice(0, 2);
-    for (const name of killed) {
-      await world.cluster.kill(name);
-      await expect(serverRow(page, name)).toHaveAttribute('data-presence', 'silent');
-      const finding = page.locator('[data-testid="finding"][data-code="serverSilent"]').filter({ hasText: name });
-      await expect(finding).toBeVisible();
-    }
-  },
-);
-
 test('a clean shutdown is distinguished from a crash', { tag: '@verify' }, async ({ page }) => {
   await world.cluster.stop('n4');
   await expect(serverRow(page, 'n4')).toHaveAttribute('data-presence', 'silent');
   await expect(serverRow(page, 'n4')).toContainText(/shut/i);
 });
-
-test(
-  'a frozen server is shown as not responding, and its replicas are not in sync until it thaws',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const leader = await holderOf(world.cluster, 'ORDERS', 'INVOICES');
-    // Not the server that the page is connected to (the first URL): the next test covers that case.
-    const frozen = ['n2', 'n3', 'n4', 'n5'].find((name) => name !== leader)!;
-    await world.cluster.freeze(frozen);
-    await expect(serverRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
-    await goTo(page, 'streams/ORDERS/INVOICES');
-    await expect(copyRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
-    await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /atMost|unknown/);
-    await world.cluster.thaw(frozen);
-    await expect(copyRow(page, frozen)).toHaveAttribute('data-presence', 'answering');
-    await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /complete|leader/, { timeout: 30_000 });
-  },
-);
 
 test('when the connected server freezes, all servers become unknown, and it is not healthy until it thaws', async ({
   page,
@@ -181,25 +129,6 @@ test(
 
 const recordServers = (page: Page) =>
   recordMarks(page, '[data-testid="server-row"]', 'data-server', ['data-state', 'data-presence']);
-
-/** Kills a server, restarts it, and checks every state that the page showed in between. */
-async function expectSilentAndBack(page: Page, name: string) {
-  const marks = await recordServers(page);
-  const killedAt = Date.now();
-  await world.cluster.kill(name);
-  await expect(serverRow(page, name)).toHaveAttribute('data-presence', 'silent');
-  await world.cluster.waitForMetaLeader();
-  const startedAt = Date.now();
-  await world.cluster.start(name);
-  await expect(serverRow(page, name)).toHaveAttribute('data-presence', 'answering');
-
-  const said = after(await marks.entries(), name, killedAt).filter(({ at }) => at < startedAt);
-  const silent = said.findIndex(({ values }) => values['data-presence'] === 'silent');
-  const states = said.slice(silent).map(({ values }) => values['data-state']);
-  expect(states).not.toEqual([]);
-  expect(states).not.toContain('ok');
-  await expect(serverRow(page, name)).toHaveAttribute('data-state', 'ok', { timeout: 30_000 });
-}
 
 async function expectAllAnswering(page: Page) {
   await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {

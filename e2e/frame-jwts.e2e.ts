@@ -85,7 +85,7 @@ async function expiries(): Promise<number> {
 
 test(
   'across the expiry of two JWTs, the page shows no break and its jobs go on',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     const errors = hostErrors(page);
     await open(page, jwts(12).issue);
@@ -214,7 +214,7 @@ test('servers that refuse the origin are not taken for a bad token', async ({ pa
   await expect(frameOf(page).getByRole('alert')).toContainText('allowed_origins');
 });
 
-test('a policy that forbids the WebSocket is named', { tag: '@verify' }, async ({ page }) => {
+test('a policy that forbids the WebSocket is named', async ({ page }) => {
   const errors = hostErrors(page);
   pages.setWsOrigins([]);
   try {

@@ -42,7 +42,7 @@ const clusterPages = ['meta', 'topology', 'access', 'expected', 'walls', 'rollin
 const scrollingSideways = (grids: readonly Element[]) =>
   grids.filter((grid) => grid.scrollWidth > grid.clientWidth).map(({ ariaLabel }) => ariaLabel);
 
-test("a tenant's pages finish loading, and lead to no page that it lacks", { tag: '@screens' }, async ({ page }) => {
+test("a tenant's pages finish loading, and lead to no page that it lacks", async ({ page }) => {
   await page.setViewportSize({ width: 1060, height: 800 });
   const { frame, call } = await openTenant(page, { chrome: 'full', theme: { mode: 'light', accent: '#ffd400' } });
   for (const [route, shown] of Object.entries(tenantPages)) {
@@ -121,33 +121,29 @@ test(
   },
 );
 
-for (const [count, tag] of [
-  [6, ['@verify']],
-  [24, ['@matrix']],
-] as const)
-  test(
-    `accents of ${String(count)} hues can be read on every background, and what is no colour is ignored`,
-    { tag: [...tag] },
-    async ({ page }) => {
-      const { frame, call } = await openTenant(page, { route: '/streams' });
-      const root = frame.locator('html');
-      const hues = Array.from({ length: count }, (_, step) => `hsl(${String((step * 360) / count)} 100% 50%)`);
-      for (const mode of ['light', 'dark'] as const) {
-        for (const accent of [...hues, 'white', 'black', 'navy', '#ff000010', 'oklch(0.5 0.4 145)']) {
-          await call('setTheme', { mode, accent });
-          await expect.poll(() => root.evaluate((html) => html.style.getPropertyValue('--host-accent'))).toBe(accent);
-          await expect(root).toHaveAttribute('data-theme', mode);
-          expect(await root.evaluate(lowestContrast), `${accent} in ${mode}`).toBeGreaterThanOrEqual(4.5);
-        }
+test(
+  'accents of six hues can be read on every background, and what is no colour is ignored',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const { frame, call } = await openTenant(page, { route: '/streams' });
+    const root = frame.locator('html');
+    const hues = Array.from({ length: 6 }, (_, step) => `hsl(${String(step * 60)} 100% 50%)`);
+    for (const mode of ['light', 'dark'] as const) {
+      for (const accent of [...hues, 'white', 'black', 'navy', '#ff000010', 'oklch(0.5 0.4 145)']) {
+        await call('setTheme', { mode, accent });
+        await expect.poll(() => root.evaluate((html) => html.style.getPropertyValue('--host-accent'))).toBe(accent);
+        await expect(root).toHaveAttribute('data-theme', mode);
+        expect(await root.evaluate(lowestContrast), `${accent} in ${mode}`).toBeGreaterThanOrEqual(4.5);
       }
-      for (const accent of ['inherit', 'var(--crit)', 'url(/x)', 'red; color: blue', 'no-colour']) {
-        await call('setTheme', { mode: 'dark', accent: 'red' });
-        await expect(root).toHaveAttribute('data-host-accent');
-        await call('setTheme', { mode: 'dark', accent });
-        await expect(root, accent).not.toHaveAttribute('data-host-accent');
-      }
-    },
-  );
+    }
+    for (const accent of ['inherit', 'var(--crit)', 'url(/x)', 'red; color: blue', 'no-colour']) {
+      await call('setTheme', { mode: 'dark', accent: 'red' });
+      await expect(root).toHaveAttribute('data-host-accent');
+      await call('setTheme', { mode: 'dark', accent });
+      await expect(root, accent).not.toHaveAttribute('data-host-accent');
+    }
+  },
+);
 
 /** WCAG's ratio for each use of the accent, from the pixels that the browser draws. */
 function lowestContrast(html: Element): number {

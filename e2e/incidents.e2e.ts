@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { chooseTriage } from './support/action-menu.ts';
 import { expectCleanInBothThemes } from './support/axe.ts';
 import { goTo, openDemo, openHealthy } from './support/console.ts';
-import { actorName, isServiceMode } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { heal, startWorld, type World } from './support/world.ts';
 
@@ -47,7 +46,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await problems(page).getByRole('link').click();
 
   await chooseTriage(guide, 'Acknowledge');
-  await expect(problems(page)).toContainText(new RegExp(`Acknowledged .* by ${actorName()}`));
+  await expect(problems(page)).toContainText(/Acknowledged .* by admin/);
   await chooseTriage(guide, 'Mute…');
   const dialog = page.getByRole('dialog', { name: 'Mute this incident' });
   await dialog.getByRole('button', { name: 'Mute', exact: true }).click();
@@ -60,10 +59,10 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await expect(page.getByTestId('overview-sentence')).toHaveText('Outage');
 
   const wall = await context.newPage();
-  await openDemo(wall, world, isServiceMode() ? 'admin' : 'observer', 'wall.html');
+  await openDemo(wall, world, 'observer', 'wall.html');
   await wall.getByText('Muted or accepted (1)').click(settled);
   await wall.getByTestId('set-aside-incident').getByRole('link').click();
-  await expect(wall.getByTestId('incident-guide')).toContainText(`by ${actorName()} · <b>disk</b> swap`);
+  await expect(wall.getByTestId('incident-guide')).toContainText('by admin · <b>disk</b> swap');
   await expect(wall.getByRole('button', { name: 'Unmute' })).toHaveCount(0);
   await wall.close();
 

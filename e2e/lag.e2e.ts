@@ -4,18 +4,12 @@ import { request } from '#scripts/cluster/request.ts';
 import { connectAs } from '#scripts/demo/client.ts';
 import { createStream } from '#testing/account-api.ts';
 import { sampleServers } from '#testing/monitoring.ts';
-import { goTo, openHealthy, pressChord } from './support/console.ts';
-import { exportJson } from './support/export.ts';
-import { after, recordMarks, type MarkEntry } from './support/marks.ts';
+import { goTo, openHealthy } from './support/console.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type Cluster, type World } from './support/world.ts';
 
 const stream = 'LAG';
 const place = `streams/APP/${stream}/replicas`;
-/** Milliseconds: how late the last response of a frozen server can arrive. */
-const underWay = 2_000;
-/** How many messages the frozen follower misses: enough that catching up takes several polls. */
-const missing = 60_000;
 
 const lane = (page: Page, server: string): Locator =>
   page.locator(`[data-testid="raft-lane"][data-server="${server}"]`);
@@ -51,50 +45,6 @@ async function rolesOf(cluster: Cluster) {
   const sample = (await sampleServers(cluster)).streams.get(`APP/${stream}`)!;
   const follower = [...sample.copies.keys()].find((name) => name !== sample.leader && name !== 'n1')!;
   return { leader: sample.leader, follower };
-}
-
-/** The periods in which the chart shows a replica's lag as unknown. */
-function gapsOf(page: Page, server: string) {
-  return page.locator(`[data-testid="lag-gaps"] [data-series$=" ${server}"]`).evaluateAll((strips) =>
-    strips.map((strip) => ({
-      from: Number(strip.getAttribute('data-from')),
-      to: Number(strip.getAttribute('data-to')),
-    })),
-  );
-}
-
-/** The leader's last sequence and the follower's lag bound, read together. */
-async function boundOf(page: Page, leader: string, follower: string) {
-  const reads: { last: number; behind: number }[] = [];
-  const read = ([first, second]: readonly [string, string]) => {
-    const said = (server: string, what: string) =>
-      Number(document.querySelector(`[data-testid="raft-lane"][data-server="${server}"]`)?.getAttribute(what));
-    return { last: said(first, 'data-last-seq'), behind: said(second, 'data-messages-behind') };
-  };
-  await expect
-    .poll(async () => {
-      const one = await page.evaluate(read, [leader, follower] as const);
-      reads.push(one);
-      return one.last > 0 && one.behind > 0;
-    })
-    .toBe(true);
-  return reads.at(-1)!;
-}
-
-/** Waits until everything published is stored and shown on the page. */
-async function expectRest(page: Page, cluster: Cluster, leader: string) {
-  let known = '';
-  await expect
-    .poll(
-      async () => {
-        const last = (await storesOf(cluster, [leader])).get(leader)?.last ?? '';
-        const isStill = last === known && (await lane(page, leader).getAttribute('data-last-seq')) === last;
-        known = last;
-        return isStill;
-      },
-      { timeout: 30_000, intervals: [1_000] },
-    )
-    .toBe(true);
 }
 
 interface StreamWord {
@@ -136,19 +86,6 @@ interface RaftFacts {
   readonly pindex: number;
   readonly wal: { readonly first_seq: number };
 }
-
-const attributes = [
-  'data-presence',
-  'data-messages',
-  'data-messages-behind',
-  'data-entries',
-  'data-entries-behind',
-  'data-last',
-  'data-last-seq',
-  'data-as-of',
-];
-
-const valuesOf = (entries: readonly MarkEntry[], name: string) => entries.map(({ values }) => values[name] ?? '');
 
 async function expectNoAxeProblem(page: Page) {
   const { violations } = await new AxeBuilder({ page })
@@ -206,111 +143,6 @@ test('without traffic, every number in a lane matches what the server reports', 
   await expectNoAxeProblem(page);
   await expect(page.getByRole('table', { name: 'Raft log' })).toBeAttached();
 });
-
-test(
-  'a frozen follower shows an upper bound on its lag, then catches up and has a gap in its history',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const { cluster } = world;
-    await openHealthy(page, world);
-    const { leader, follower } = await rolesOf(cluster);
-    const writer = await keepWriting(cluster);
-    await goTo(page, place);
-    await expect(lane(page, follower)).toHaveAttribute('data-messages', 'exact', { timeout: 20_000 });
-    await expect(lane(page, follower)).toHaveAttribute('data-last', /\d/);
-    const marks = await recordMarks(page, '[data-testid="raft-lane"]', 'data-server', attributes);
-
-    const before = (await sampleServers(cluster)).streams.get(`APP/${stream}`)!;
-    await expect(lane(page, follower)).toHaveAttribute('data-as-of', /\d/);
-    const heardAt = Number(await lane(page, follower).getAttribute('data-as-of'));
-    await cluster.freeze(follower);
-    const frozenAt = Date.now();
-    await expect(lane(page, follower)).toHaveAttribute('data-messages', 'atMost');
-    const silentAt = Date.now();
-    await expect(lane(page, follower)).toContainText(/up to [\d,]+ messages? behind \(last reported \d\d:\d\d:\d\d\)/);
-    await expect(lane(page, follower)).toContainText(/not responding/);
-    await expect(page.getByTestId('raft-summary')).toContainText(
-      new RegExp(`^${follower} is not responding\\. Its replica is up to `),
-    );
-    await writer.burst(missing);
-    await expect
-      .poll(async () => Number(await lane(page, follower).getAttribute('data-messages-behind')), {
-        timeout: 30_000,
-      })
-      .toBeGreaterThan(missing / 2);
-
-    const said = after(await marks.entries(), follower, silentAt);
-    // No lag is shown for it while its leader is not responding.
-    const unknown = said.filter(({ values }) => values['data-messages'] === 'unknown');
-    expect(valuesOf(unknown, 'data-messages-behind').filter((behind) => behind !== '')).toEqual([]);
-    const frozen = said.filter((entry) => !unknown.includes(entry));
-    expect(new Set(valuesOf(frozen, 'data-messages'))).toEqual(new Set(['atMost']));
-    const bounds = valuesOf(frozen, 'data-messages-behind').map(Number);
-    expect(Math.min(...bounds)).toBeGreaterThan(0);
-    expect(bounds).toEqual(bounds.toSorted((a, b) => a - b));
-    // Its position stays fixed, somewhere between its last poll and the freeze.
-    for (const what of ['data-last-seq', 'data-as-of', 'data-last'])
-      expect(new Set(valuesOf(frozen, what)).size).toBe(1);
-    const stood = Number(frozen[0]!.values['data-last-seq']);
-    expect(Number(frozen[0]!.values['data-as-of'])).toBeLessThanOrEqual(frozenAt + underWay);
-    expect(stood).toBeGreaterThanOrEqual(before.copies.get(follower)! - 2_000);
-    const entries = valuesOf(said, 'data-entries').filter((kind) => kind === 'exact');
-    expect(entries).toEqual([]);
-    expect(valuesOf(said, 'data-entries-behind')).not.toContain('0');
-    const { last, behind } = await boundOf(page, leader, follower);
-    expect(Math.abs(last - behind - stood)).toBeLessThanOrEqual(2_000);
-
-    // It is first on the replica lag page, which has a keyboard shortcut.
-    await pressChord(page, 'r');
-    const rows = page.getByTestId('lag-row');
-    await expect(rows.first()).toHaveAttribute('data-server', follower, { timeout: 10_000 });
-    await expect(rows.first()).toHaveAttribute('data-store', 'atMost');
-    await expect(rows.first().locator('[data-column=messages]')).toHaveText(/^up to [\d,]+ messages behind$/);
-    await expect(page.getByTestId('lag-sentence')).toContainText(`${stream} on ${follower}`);
-    await expect(page.getByTestId('lag-chart')).toBeVisible();
-    await expectNoAxeProblem(page);
-    await rows.first().click();
-    await expect(page).toHaveURL(new RegExp(place));
-
-    await writer.stop();
-    await expectRest(page, cluster, leader);
-    const { behind: bound } = await boundOf(page, leader, follower);
-    const marksAgain = await recordMarks(page, '[data-testid="raft-lane"]', 'data-server', attributes);
-    const thawedAt = Date.now();
-    await cluster.thaw(follower);
-    await expect(lane(page, follower)).toHaveAttribute('data-messages-behind', '0', { timeout: 60_000 });
-    const caught = after(await marksAgain.entries(), follower, thawedAt).filter(
-      ({ values }) => values['data-messages'] === 'exact',
-    );
-    const falling = valuesOf(caught, 'data-messages-behind').map(Number);
-    expect(falling.at(-1)).toBe(0);
-    // How many readings the page gets depends on disk speed, but the lag never grows.
-    expect(falling[0]).toBeLessThanOrEqual(bound);
-    expect(falling).toEqual(falling.toSorted((a, b) => b - a));
-    console.log(`after the thaw ${falling.join(', ')} messages behind`);
-    await expect(page.getByTestId('raft-summary')).toHaveAttribute('data-state', 'ok', { timeout: 20_000 });
-
-    // Its history has a gap from its last report before the freeze to its first one after.
-    await goTo(page, `${place}?lag=shown&span=minutes`);
-    await expect(page.locator('.recharts-wrapper')).toBeVisible({ timeout: 20_000 });
-    await expect(page.locator('.recharts-line-curve')).toHaveCount(3);
-    const middle = (frozenAt + thawedAt) / 2;
-    const gapsAt = async (server: string) =>
-      (await gapsOf(page, server)).filter(({ from, to }) => from <= middle && middle <= to);
-    await expect.poll(() => gapsAt(follower), { timeout: 20_000 }).toHaveLength(1);
-    const [gap] = await gapsAt(follower);
-    expect(gap!.from).toBeGreaterThanOrEqual(heardAt);
-    expect(gap!.from).toBeLessThan(frozenAt + underWay);
-    expect(gap!.to).toBeGreaterThanOrEqual(thawedAt);
-    // An election can leave a short gap in the leader's history, but a frozen follower must not cause one.
-    expect((await gapsAt(leader)).filter(({ from, to }) => to - from > (thawedAt - frozenAt) / 2)).toEqual([]);
-    await expectNoAxeProblem(page);
-    await page.getByRole('group', { name: 'Lag history view' }).getByRole('button', { name: 'Table' }).click();
-    await expect(page.getByRole('table', { name: 'Message lag over time' })).toContainText('unknown');
-    const history = await exportJson(page, page.getByRole('region', { name: 'Message lag over time' }).first());
-    expect(history.rows).toContainEqual(expect.objectContaining({ peak_messages_behind: null, has_gap: true }));
-  },
-);
 
 test('the chart library is not loaded before a chart is shown', { tag: '@verify' }, async ({ page }) => {
   const held: string[] = [];

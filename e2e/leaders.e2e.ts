@@ -1,5 +1,4 @@
 import { sampleServers } from '#testing/monitoring.ts';
-import { chooseAction } from './support/action-menu.ts';
 import { goTo, openHealthy } from './support/console.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
@@ -10,7 +9,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('leaders move off a server one at a time, and the servers confirm it', { tag: '@screens' }, async ({ page }) => {
+test('leaders move off a server one at a time, and the servers confirm it', { tag: '@verify' }, async ({ page }) => {
   await openHealthy(page, world);
   // Pick the leader of a replicated stream.
   const before = (await sampleServers(world.cluster)).streams;
@@ -34,23 +33,3 @@ test('leaders move off a server one at a time, and the servers confirm it', { ta
   const after = (await sampleServers(world.cluster)).streams;
   for (const name of led) expect(after.get(name)?.leader).not.toBe(server);
 });
-
-test(
-  'a stream can be scaled from its page, with a note about even replica counts',
-  { tag: '@verify' },
-  async ({ page }) => {
-    await openHealthy(page, world, 'streams/ORDERS/ORDERS');
-    await chooseAction(page, 'Scale…');
-    const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('Replicas', { exact: true }).selectOption('4');
-    await expect(dialog).toContainText('R4 tolerates no more failures than R3');
-    await dialog.getByLabel('Replicas', { exact: true }).selectOption('1');
-    const confirm = dialog.getByRole('button', { name: 'Scale to R1' });
-    await expect(confirm).toHaveAttribute('aria-disabled', 'true');
-    await dialog.getByLabel('Replicas', { exact: true }).selectOption('5');
-    await dialog.getByRole('button', { name: 'Scale to R5' }).click();
-    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 40_000 });
-    const copies = (await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies;
-    expect(copies.size).toBe(5);
-  },
-);

@@ -42,7 +42,7 @@ const waitUntilWatched = () =>
     expect(client.request('till.probe', '', { timeout: 100 })).rejects.toMatchObject({ code: 'TIMEOUT' }),
   ).toPass({ timeout: 15_000 });
 
-test('a watch is paused, filtered, read and saved, and ends with its screen', { tag: '@screens' }, async ({ page }) => {
+test('a watch is paused, filtered, read and saved, and ends with its screen', { tag: '@verify' }, async ({ page }) => {
   await openDemo(page, world);
   await openFromPalette(page, 'subscribe', 'Watch a subject');
   await expect(subjectField(page)).toBeFocused();
@@ -83,7 +83,7 @@ test('a watch is paused, filtered, read and saved, and ends with its screen', { 
   ).toPass({ timeout: 15_000 });
 });
 
-test('a request and a trace start from where a subject goes', { tag: '@screens' }, async ({ page }) => {
+test('a request and a trace start from where a subject goes', { tag: '@verify' }, async ({ page }) => {
   await openDemo(page, world);
   await goTo(page, 'streams');
   await page.getByLabel('Filter streams').fill('stock.lamp');

@@ -85,7 +85,7 @@ test.describe('maintenance', () => {
 
   test(
     'a rolling restart tracks one server at a time and keeps its progress in the URL alone',
-    { tag: '@screens' },
+    { tag: '@verify' },
     async ({ page }) => {
       test.setTimeout(180_000);
       await openHealthy(page, world, 'servers');

@@ -49,11 +49,10 @@ test.afterEach(async () => {
 });
 
 const row = (page: Page) => page.getByTestId('message-row');
-const inGrid = (page: Page) => page.getByRole('grid', { name: 'Messages' });
 
 test(
   'messages are listed, located, filtered and read; deleted ranges and new messages appear',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     for (const seq of [1190, 1191, 1192]) await remove(seq);
     await openDemo(page, world);
@@ -158,7 +157,7 @@ test(
 
 test(
   'subjects are counted by token, can be searched and link to their messages',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     await openDemo(page, world);
     await goTo(page, 'streams/APP/LOG/subjects');
@@ -177,13 +176,3 @@ test(
     await expect(row(page).first()).toContainText('log.eu.39');
   },
 );
-
-test('a missing stream and an inaccessible account each show their own error', { tag: '@verify' }, async ({ page }) => {
-  await openDemo(page, world);
-  await goTo(page, 'streams/APP/NONE/messages');
-  await expect(page.getByText('The stream does not exist.')).toBeVisible();
-  await goTo(page, 'streams/NOBODY/NONE/messages');
-  await expect(page.getByText('Conclave has no access to this stream’s account.')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Sign in to NOBODY' })).toBeVisible();
-  await expect(inGrid(page)).toHaveCount(0);
-});

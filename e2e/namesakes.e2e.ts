@@ -7,7 +7,6 @@ import { newestLine } from '#scripts/nats-server/lines.ts';
 import { createStream } from '#testing/account-api.ts';
 import { goTo } from './support/console.ts';
 import { logIn } from './support/login.ts';
-import { isServiceMode, pageOnly } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type Cluster, type World } from './support/world.ts';
 
@@ -67,22 +66,9 @@ test('drafts and audit log entries are hidden from another cluster with the same
   await goTo(page, 'create/stream?account=APP&step=essentials');
   await nameField(page).fill('HALF-TYPED');
 
-  if (isServiceMode()) {
-    // The service stays signed in, and would otherwise fail over to the servers that the first cluster advertised.
-    for (const name of names) await first.stop(name);
-    address.leadTo(portOf(second));
-    // The service asks only after a minute without a familiar stream.
-    await expect(nameField(page)).toHaveValue('', { timeout: 120_000 });
-    await goTo(page, 'overview?incident=clusterUnrecognised');
-    await page.getByRole('button', { name: 'Rebuilt, or another cluster?' }).click();
-    await page.getByRole('radio', { name: 'Another cluster' }).check();
-    await page.getByRole('button', { name: 'Confirm' }).click();
-    await expect(page.getByTestId('incident-guide')).toContainText('This incident is not listed');
-  } else {
-    await page.getByRole('button', { name: 'Disconnect' }).click();
-    address.leadTo(portOf(second));
-    await connect(page);
-  }
+  await page.getByRole('button', { name: 'Disconnect' }).click();
+  address.leadTo(portOf(second));
+  await connect(page);
   await change(page);
   await goTo(page, 'activity');
   await expect(changes(page)).toHaveCount(1);
@@ -92,51 +78,47 @@ test('drafts and audit log entries are hidden from another cluster with the same
   await nameField(page).fill('OTHER');
 
   // The page stays open while the address switches back to the first cluster, whose servers have all restarted.
-  for (const name of names) await (isServiceMode() ? first.start(name) : first.restart(name));
+  for (const name of names) await first.restart(name);
   await first.waitUntilHealthy();
-  if (isServiceMode()) for (const name of names) await second.stop(name);
   address.leadTo(portOf(first));
   await expect(nameField(page)).toHaveValue('HALF-TYPED', { timeout: 60_000 });
   await goTo(page, 'activity');
-  // The service has also recorded the answer.
-  await expect(changes(page)).toHaveCount(isServiceMode() ? 2 : 1);
+  await expect(changes(page)).toHaveCount(1);
   await expect(changes(page).last()).toContainText(time ?? '');
 });
 
-test(
-  'a new cluster evicts the least recently seen one from browser storage, but its audit log is kept',
-  pageOnly('the browser’s database', '@verify'),
-  async ({ page }) => {
-    await page.goto(`${world.url}/config.json`);
-    await page.evaluate(async () => {
+test('a new cluster evicts the least recently seen one from browser storage, but its audit log is kept', async ({
+  page,
+}) => {
+  await page.goto(`${world.url}/config.json`);
+  await page.evaluate(async () => {
+    const opening = indexedDB.open('conclave', 2);
+    opening.onupgradeneeded = () =>
+      ['inventory', 'keys', 'audit'].forEach((name) => opening.result.createObjectStore(name));
+    await new Promise((resolve) => (opening.onsuccess = resolve));
+    const writing = opening.result.transaction(['inventory', 'audit'], 'readwrite');
+    for (let seenAt = 0; seenAt < 50; seenAt += 1) {
+      const store = `~${String(seenAt)}`;
+      const known = { store, clusters: ['OLD'], runs: [], seenAt, inherited: true };
+      writing.objectStore('inventory').put(known, ['clusters', 1, store]);
+      writing.objectStore('inventory').put({}, [1, store, 'APP']);
+      writing.objectStore('audit').put({}, [1, store, 'a change']);
+    }
+    await new Promise((resolve) => (writing.oncomplete = resolve));
+    opening.result.close();
+  });
+  address.leadTo(portOf(first));
+  await connect(page);
+  const keysOf = (store: string) =>
+    page.evaluate(async (name) => {
       const opening = indexedDB.open('conclave', 2);
-      opening.onupgradeneeded = () =>
-        ['inventory', 'keys', 'audit'].forEach((name) => opening.result.createObjectStore(name));
       await new Promise((resolve) => (opening.onsuccess = resolve));
-      const writing = opening.result.transaction(['inventory', 'audit'], 'readwrite');
-      for (let seenAt = 0; seenAt < 50; seenAt += 1) {
-        const store = `~${String(seenAt)}`;
-        const known = { store, clusters: ['OLD'], runs: [], seenAt, inherited: true };
-        writing.objectStore('inventory').put(known, ['clusters', 1, store]);
-        writing.objectStore('inventory').put({}, [1, store, 'APP']);
-        writing.objectStore('audit').put({}, [1, store, 'a change']);
-      }
-      await new Promise((resolve) => (writing.oncomplete = resolve));
+      const reading = opening.result.transaction(['inventory', 'audit']);
+      const kept = ['inventory', 'audit'].map((table) => reading.objectStore(table).getAllKeys());
+      await new Promise((resolve) => (reading.oncomplete = resolve));
       opening.result.close();
-    });
-    address.leadTo(portOf(first));
-    await connect(page);
-    const keysOf = (store: string) =>
-      page.evaluate(async (name) => {
-        const opening = indexedDB.open('conclave', 2);
-        await new Promise((resolve) => (opening.onsuccess = resolve));
-        const reading = opening.result.transaction(['inventory', 'audit']);
-        const kept = ['inventory', 'audit'].map((table) => reading.objectStore(table).getAllKeys());
-        await new Promise((resolve) => (reading.oncomplete = resolve));
-        opening.result.close();
-        return kept.flatMap(({ result }) => result).filter((key) => Array.isArray(key) && key.includes(name));
-      }, store);
-    await expect.poll(() => keysOf('~0')).toEqual([[1, '~0', 'a change']]);
-    expect(await keysOf('~1')).toHaveLength(3);
-  },
-);
+      return kept.flatMap(({ result }) => result).filter((key) => Array.isArray(key) && key.includes(name));
+    }, store);
+  await expect.poll(() => keysOf('~0')).toEqual([[1, '~0', 'a change']]);
+  expect(await keysOf('~1')).toHaveLength(3);
+});

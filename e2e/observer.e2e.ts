@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { holderOf } from '#testing/monitoring.ts';
 import { goTo, openDemo, serverRow, streamRow, waitForHealthy } from './support/console.ts';
-import { isServiceMode } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -44,7 +43,7 @@ test(
     await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveAttribute('data-health', 'healthy');
     const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
     // A worker ends with its page, so it must have saved the stream by then.
-    if (!isServiceMode()) await expect.poll(() => remembers(page, 'AUDIT'), { timeout: 15_000 }).toBe(true);
+    await expect.poll(() => remembers(page, 'AUDIT'), { timeout: 15_000 }).toBe(true);
     await world.cluster.kill(holder);
     await world.cluster.waitForMetaLeader();
     // The tab signs in again automatically as the same user and stays on the same page.

@@ -5,7 +5,7 @@ import { logIn } from './support/login.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld } from './support/world.ts';
 
-test('an ordinary user sees and manages its account', { tag: '@verify' }, async ({ page }) => {
+test('an ordinary user sees and manages its account', async ({ page }) => {
   const world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });
   try {
     const { cluster } = world;

@@ -14,7 +14,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => world.dispose());
 
-test('Protobuf is read and edited with a schema, within the security policy', { tag: '@screens' }, async ({ page }) => {
+test('Protobuf is read and edited with a schema, within the security policy', { tag: '@verify' }, async ({ page }) => {
   const violations: string[] = [];
   page.on('console', (message) => /Content.Security.Policy/i.test(message.text()) && violations.push(message.text()));
   await openDemo(page, world);

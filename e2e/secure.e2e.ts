@@ -6,7 +6,6 @@ import { generate } from 'selfsigned';
 import config from '../playwright.config.ts';
 import { goTo } from './support/console.ts';
 import { startFront, type Front } from './support/front.ts';
-import { pageOnly } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -64,7 +63,7 @@ async function logIn(page: Page, world: World, urls: readonly string[]) {
 
 test(
   'over HTTPS and wss://, the page is live and the meta leader can step down; ws:// is rejected with a reason',
-  pageOnly('a static web server', '@verify'),
+  { tag: '@verify' },
   async ({ browser }) => {
     const { world, front, wssUrls, dispose } = await startSecure();
     await world.cluster.waitUntilHealthy();
@@ -98,7 +97,7 @@ test(
 
 test(
   'a failed connection lists an untrusted certificate as a possible cause and explains how to check it',
-  pageOnly('the connect page', '@verify'),
+  { tag: '@verify' },
   async ({ page }) => {
     const { world, wssUrls, dispose } = await startSecure();
     try {

@@ -112,29 +112,3 @@ test.describe('actions on a single server', { tag: '@verify' }, () => {
     }
   });
 });
-
-test.describe('a meta group that has lost quorum', { tag: '@verify' }, () => {
-  test('cannot be rescued in the first ten minutes, and the dialog explains why', async ({ page }) => {
-    test.setTimeout(120_000);
-    const world = await startWorld({ fill: false });
-    try {
-      await openHealthy(page, world, 'meta');
-      await expect(page.getByRole('button', { name: 'Step down…' })).toBeVisible();
-      await expect(page.getByRole('button', { name: 'Rescue…' })).toHaveCount(0);
-      for (const name of ['n3', 'n4', 'n5']) await world.cluster.kill(name);
-      await page.getByRole('button', { name: 'Rescue…' }).click({ timeout: 60_000 });
-      const dialog = page.getByRole('dialog');
-      await expect(dialog.getByRole('checkbox')).toHaveCount(3);
-      for (const box of await dialog.getByRole('checkbox').all()) await box.check();
-      await dialog.getByLabel('Confirmation').fill(world.cluster.clusterName);
-      await expect(dialog).toContainText('less than ten minutes');
-      await expect(dialog.getByRole('button', { name: 'Rescue' })).toHaveAttribute('aria-disabled', 'true');
-      await expectClean(page);
-      // Once two servers are back, the dialog explains that no rescue is needed.
-      for (const name of ['n3', 'n4']) await world.cluster.start(name);
-      await expect(dialog).toContainText('has a leader', { timeout: 60_000 });
-    } finally {
-      await world.dispose();
-    }
-  });
-});

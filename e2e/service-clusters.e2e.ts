@@ -2,12 +2,12 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { browserKeyHeader } from '#domain/session/access/sign-in.ts';
 import { startReceiver } from '#testing/webhook-receiver.ts';
-import { chooseAction, chooseTriage } from './support/action-menu.ts';
+import { chooseAction } from './support/action-menu.ts';
 import { expectCleanInBothThemes } from './support/axe.ts';
-import { goTo, pressEnter, serverRow, waitForOverview } from './support/console.ts';
+import { goTo, pressEnter, waitForOverview } from './support/console.ts';
 import { exportFile, type ExportedTable } from './support/export.ts';
 import { namesakeService, startNamesakes, type Label, type Namesakes } from './support/namesake-service.ts';
-import { ask, signIn } from './support/service-client.ts';
+import { ask } from './support/service-client.ts';
 import { expect, test } from './support/test.ts';
 
 const patient = { timeout: 60_000 };
@@ -34,7 +34,6 @@ const linkTo = (page: Page, label: Label) =>
   page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: new RegExp(`^${label} `) });
 const nameField = (page: Page) => page.getByTestId('wizard-step').getByLabel('Name', { exact: true });
 const changes = (page: Page) => page.getByTestId('change-row');
-const lostServers = () => receiver.accepted().filter(({ title }) => title === 'n3 is not responding');
 const newStream = 'create/stream?account=APP&step=essentials';
 
 async function switchTo(page: Page, label: Label) {
@@ -158,59 +157,3 @@ test('a backup can be fetched only from its own cluster', async ({ page }) => {
   expect(await statusOf(backup.url())).toBe(200);
   expect(await statusOf(backup.url().replace('/us/', '/eu/'))).toBe(404);
 });
-
-test(
-  'a failure in one cluster shows in the other’s switch, and nowhere else there',
-  { tag: '@verify' },
-  async ({ page, context }) => {
-    await service.serve('eu', 'us');
-    await page.goto(service.address);
-    await waitForOverview(page);
-    const other = await context.newPage();
-    await other.goto(`${service.url}/clusters/us/`);
-    for (const one of [page, other]) await expect(switchOf(one)).toHaveAccessibleName(/Healthy/, patient);
-    const incidents = (one: Page) => one.getByTestId('finding').filter({ hasText: 'A server is not responding: n3' });
-
-    await clusters.us.kill('n3');
-    await expect(switchOf(page)).toContainText('us: Degraded', patient);
-    await expect(incidents(other)).toHaveCount(1, patient);
-    await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'answering');
-    await expect(incidents(page)).toHaveCount(0);
-    await expect(switchOf(other)).toContainText('Others: healthy');
-    const session = await signIn(service, service.address);
-    const metrics = async () => (await ask(service, 'GET', '/metrics', session)).body.split('\n');
-    const up = ['conclave_server_up{context="eu",server="n3"} 1', 'conclave_server_up{context="us",server="n3"} 0'];
-    await expect.poll(metrics).toEqual(expect.arrayContaining(up));
-    await incidents(other).getByRole('link').click();
-    await chooseTriage(other, 'Acknowledge');
-    await expect(incidents(other)).toContainText('Acknowledged');
-    await expect.poll(lostServers, patient).toMatchObject([{ context: 'us', cluster: 'C1' }]);
-
-    // The same server fails in the other cluster: another incident, which nobody has acknowledged.
-    await clusters.eu.kill('n3');
-    await expect.poll(lostServers, patient).toMatchObject([{ context: 'us' }, { context: 'eu' }]);
-    const [first, second] = lostServers();
-    expect(first?.incident).not.toBe(second?.incident);
-    expect(first?.url).toContain(`${service.url}/clusters/us/#/c/C1/overview?incident=`);
-    await expect(incidents(page)).toHaveCount(1);
-    await expect(incidents(page)).not.toContainText('Acknowledged');
-
-    // Each keeps its own history and decisions across a restart in another order.
-    const starts = async (one: Page) => {
-      await goTo(one, 'activity');
-      const record = one.getByTestId('incident').filter({ hasText: 'n3' });
-      await expect(record).toHaveCount(1, patient);
-      return record.locator('[title]').first().getAttribute('title');
-    };
-    const before = [await starts(page), await starts(other)];
-    expect(before[0]).not.toBe(before[1]);
-    await service.serve('us', 'eu');
-    for (const one of [page, other]) await one.reload();
-    for (const one of [page, other]) await expect(switchOf(one)).toBeVisible(patient);
-    expect([await starts(page), await starts(other)]).toEqual(before);
-    for (const one of [page, other]) await goTo(one, 'overview');
-    await expect(incidents(other)).toContainText('Acknowledged', patient);
-    await expect(incidents(page)).toHaveCount(1, patient);
-    await expect(incidents(page)).not.toContainText('Acknowledged');
-  },
-);

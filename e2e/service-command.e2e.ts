@@ -62,7 +62,7 @@ test('with an unknown context, the known ones are listed; a selected one is used
   expect(await service.stop()).toBe(0);
 });
 
-test('without a terminal, the signals that reload other services do not stop it', { tag: '@verify' }, async () => {
+test('without a terminal, the signals that reload other services do not stop it', async () => {
   const service = await serve('--context', 'prod');
   for (const signal of ['SIGHUP', 'SIGUSR2', 'SIGUSR1']) {
     process.kill(service.pid, signal);

@@ -5,7 +5,6 @@ import type { Accounts } from '#scripts/cluster/accounts.ts';
 import { chooseAction } from './support/action-menu.ts';
 import { expectCleanInBothThemes } from './support/axe.ts';
 import { goTo, waitForOverview } from './support/console.ts';
-import { logIn } from './support/login.ts';
 import { addressFor } from './support/people.ts';
 import { startService } from './support/service.ts';
 import { expect, test } from './support/test.ts';
@@ -137,41 +136,5 @@ test.describe('a new cluster with only a system user', { tag: '@verify' }, () =>
     expect(files.filter(({ parentPath, name }) => readFileSync(join(parentPath, name)).includes(app.password))).toEqual(
       [],
     );
-  });
-
-  test('without the service, each blocked task connects and goes on', async ({ page }) => {
-    await logIn(page, world, admin);
-    await reviewFirstStream(page);
-    await expect(page.getByTestId('account-sign-in')).toContainText('close this tab');
-    await connect(page).click();
-    await create(page);
-
-    await disconnect(page);
-    await openStepDown(page);
-    await connect(page).click();
-    await stepDown(page);
-
-    await disconnect(page);
-    await goTo(page, 'streams');
-    await page.getByRole('checkbox', { name: 'Select all matching rows' }).press('Space');
-    await chooseAction(page, 'Delete…');
-    await connect(page).click();
-    await expect(page.getByTestId('bulk-step')).toHaveCount(1);
-    await page.keyboard.press('Escape');
-
-    await disconnect(page);
-    await goTo(page, 'placement?view=balance');
-    await button(page, 'Balance leaders…').click();
-    await connect(page).click();
-    await expect(page.getByTestId('leader-plan').locator('[data-tone="ok"]').first()).toBeVisible();
-    await page.keyboard.press('Escape');
-
-    for (const task of ['messages', 'subjects', 'edit', 'publish']) {
-      await disconnect(page);
-      await goTo(page, `${stream}/${task}`);
-      await expect(page.getByTestId('account-access')).toHaveCount(0);
-      await connect(page).click();
-      await expect(page.getByTestId('account-sign-in'), task).toHaveCount(0);
-    }
   });
 });

@@ -62,7 +62,7 @@ async function stateOf(stream: string) {
   return state as { readonly messages: number };
 }
 
-test('closing the page stops its upload, which leaves nothing behind', { tag: '@verify' }, async ({ page }) => {
+test('closing the page stops its upload, which leaves nothing behind', async ({ page }) => {
   await chooseUpload(page, 'closed');
   // The service gets its first read, in four ranges, and waits for the rest. Later ranges can be large enough for all of it.
   // They are held in the page, because a request that a route holds may still go out as the page closes.
@@ -79,7 +79,7 @@ test('closing the page stops its upload, which leaves nothing behind', { tag: '@
   await expect.poll(async () => (await stateOf('OBJ_closed')).messages, { timeout: 45_000 }).toBe(0);
 });
 
-test('an upload fails if its file has been deleted', { tag: '@verify' }, async ({ page }) => {
+test('an upload fails if its file has been deleted', async ({ page }) => {
   await rm(await chooseUpload(page, 'deleted'));
   await press(page, 'Upload');
   await expect(page.getByTestId('upload-state')).toContainText('the file can no longer be read', { timeout: 45_000 });

@@ -69,32 +69,28 @@ test('a frame uploads and downloads with neither a cookie nor a token in a URL',
   expect([await statusFor('APP'), await statusFor('ORDERS'), await statusFor(null)]).toEqual([200, 404, 404]);
 });
 
-test(
-  'a frame backs up and restores, and the host gets the audit copies',
-  { tag: '@verify' },
-  async ({ page }, info) => {
-    await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
-    await publishAsApp(cluster, 'shelf', 'one');
-    const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
-    await chooseAction(frame, 'Back up…', patient);
-    const saved = page.waitForEvent('download');
-    await frame.getByRole('button', { name: 'Back up', exact: true }).click();
-    const path = info.outputPath('shelf.tar');
-    await (await saved).saveAs(path);
+test('a frame backs up and restores, and the host gets the audit copies', async ({ page }, info) => {
+  await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
+  await publishAsApp(cluster, 'shelf', 'one');
+  const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
+  await chooseAction(frame, 'Back up…', patient);
+  const saved = page.waitForEvent('download');
+  await frame.getByRole('button', { name: 'Back up', exact: true }).click();
+  const path = info.outputPath('shelf.tar');
+  await (await saved).saveAs(path);
 
-    await frame.getByRole('link', { name: 'Restore a backup…' }).click();
-    await askApp(cluster, 'STREAM.DELETE.SHELF');
-    await frame.getByLabel('Backup files').setInputFiles(path);
-    await frame.getByRole('button', { name: 'Restore SHELF' }).click(patient);
-    const action = { actor: 'alice', action: 'streamRestore', target: 'APP/SHELF' };
-    await expect
-      .poll(() => audits, patient)
-      .toMatchObject([
-        { ...action, phase: 'intent' },
-        { ...action, phase: 'result', outcome: 'verified' },
-      ]);
-  },
-);
+  await frame.getByRole('link', { name: 'Restore a backup…' }).click();
+  await askApp(cluster, 'STREAM.DELETE.SHELF');
+  await frame.getByLabel('Backup files').setInputFiles(path);
+  await frame.getByRole('button', { name: 'Restore SHELF' }).click(patient);
+  const action = { actor: 'alice', action: 'streamRestore', target: 'APP/SHELF' };
+  await expect
+    .poll(() => audits, patient)
+    .toMatchObject([
+      { ...action, phase: 'intent' },
+      { ...action, phase: 'result', outcome: 'verified' },
+    ]);
+});
 
 test(
   'a frame says that the service is away, and comes back by itself with a new token',

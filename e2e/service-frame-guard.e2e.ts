@@ -90,7 +90,7 @@ const clickThrough = { ...layer, opacity: '0.01', pointerEvents: 'none' };
 for (const variant of ['sandboxed', 'same-site'] as const) {
   test(
     `nothing is deleted through an overlay, and the button works once it is gone (${variant})`,
-    { tag: variant === 'sandboxed' ? [] : '@matrix' },
+    { tag: variant === 'sandboxed' ? [] : '@verify' },
     async ({ page }) => {
       const opened = await open(page, { variant });
       const { frame, box, name, audits } = opened;
@@ -266,8 +266,7 @@ const offered: readonly (readonly [EmbedScope, readonly string[], readonly strin
 ];
 
 for (const [scope, onStream, onConsumer] of offered) {
-  const tag = scope === 'stream-delete' || scope === 'publish' ? [] : '@matrix';
-  test(`the scope ${scope} offers its own controls and no others`, { tag }, async ({ page }) => {
+  test(`the scope ${scope} offers its own controls and no others`, async ({ page }) => {
     const opened = await open(page, { scopes: ['read', scope] });
     const { frame, name } = opened;
     await expect.poll(() => offeredActions(frame)).toEqual(onStream);
@@ -284,26 +283,22 @@ for (const [scope, onStream, onConsumer] of offered) {
   });
 }
 
-test(
-  'a tenant creates a stream without choosing an account or seeing the room on the servers',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const { frame } = await open(page, { scopes: ['read', 'stream-create'], route: '/create/stream?account=ORDERS' });
-    await frame.getByLabel('Name', { exact: true }).fill('MADE');
-    await expect(frame.getByLabel('Account', { exact: true })).toHaveCount(0);
-    await expect(frame.getByTestId('wizard-estimate')).toBeVisible();
-    await expect(frame.getByTestId('wizard-placement')).toHaveCount(0);
-    await frame
-      .getByRole('link', { name: /Review/ })
-      .first()
-      .click();
-    const button = frame.getByRole('button', { name: 'Create MADE' });
-    await button.click();
-    await expect(frame.getByTestId('stream-title')).toContainText('MADE');
-    await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
-    expect(await exists('MADE')).toBe(true);
-  },
-);
+test('a tenant creates a stream without choosing an account or seeing the room on the servers', async ({ page }) => {
+  const { frame } = await open(page, { scopes: ['read', 'stream-create'], route: '/create/stream?account=ORDERS' });
+  await frame.getByLabel('Name', { exact: true }).fill('MADE');
+  await expect(frame.getByLabel('Account', { exact: true })).toHaveCount(0);
+  await expect(frame.getByTestId('wizard-estimate')).toBeVisible();
+  await expect(frame.getByTestId('wizard-placement')).toHaveCount(0);
+  await frame
+    .getByRole('link', { name: /Review/ })
+    .first()
+    .click();
+  const button = frame.getByRole('button', { name: 'Create MADE' });
+  await button.click();
+  await expect(frame.getByTestId('stream-title')).toContainText('MADE');
+  await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
+  expect(await exists('MADE')).toBe(true);
+});
 
 test('the console is read-only inside another page, even if its web server sends no headers', async ({ page }) => {
   await createStream(world.cluster, { name: 'FRAMED' });

@@ -37,7 +37,7 @@ async function openAsTenant(page: Page, route: string, scope: Scope, more: Parti
   return embed(page, host, { src: service.url, route, scopes, getToken, ...more });
 }
 
-test('a tenant searches a subject up to a time, and saves every byte', { tag: '@matrix' }, async ({ page }) => {
+test('a tenant searches a subject up to a time, and saves every byte', async ({ page }) => {
   await createStream(cluster, { name: 'LOG', subjects: ['log.*'] });
   await publishAsApp(cluster, 'log.other', 'needle');
   const app = await connectAs(cluster, 'app');
@@ -69,7 +69,7 @@ test('a tenant searches a subject up to a time, and saves every byte', { tag: '@
   );
 });
 
-test('a tenant purges its streams in one run, which its host confirms once', { tag: '@matrix' }, async ({ page }) => {
+test('a tenant purges its streams in one run, which its host confirms once', async ({ page }) => {
   for (const name of ['A', 'B']) {
     await createStream(cluster, { name, subjects: [name] });
     await publishAsApp(cluster, name, 'one');

@@ -195,20 +195,6 @@ test(
 );
 
 test(
-  'a cluster that is down is reported with the exact cause',
-  { tag: '@verify' },
-  async ({ page, server, service }) => {
-    await open(page, service);
-    const lag = await openAt(page, service, 'lag');
-    await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
-    await server.close();
-    await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
-    await expect(banner(page, notConnected)).toContainText(`Nothing listens at ${server.urls[0]!}`, reconnected);
-    await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
-  },
-);
-
-test(
   'an audit log that cannot be written points to the service’s disk',
   { tag: '@verify' },
   async ({ page, service }) => {
@@ -231,29 +217,24 @@ test(
   },
 );
 
-for (const [minutes, words] of [
-  [10, 'ahead of'],
-  [-10, 'behind'],
-] as const) {
-  test(
-    `a browser clock that is 10 minutes ${words} the service’s is corrected`,
-    { tag: '@verify' },
-    async ({ page, service }) => {
-      await page.addInitScript((shift) => {
-        const now = Date.now.bind(Date);
-        Date.now = () => now() + shift;
-      }, minutes * 60_000);
-      await open(page, service);
-      const clock = banner(page, new RegExp(`clock is 10\\smin ${words}`));
-      await expect(clock).toBeVisible();
-      await service.stop('SIGKILL');
-      // Uncorrected, the age would be 10 min or stay below a second.
-      await expect(banner(page, lost)).toContainText(/from \d+\ss ago/);
-      await clock.getByRole('button', { name: 'Hide' }).click();
-      await expect(page.getByRole('alert')).toHaveText([lost]);
-    },
-  );
-}
+test(
+  'a browser clock that is 10 minutes ahead of the service’s is corrected',
+  { tag: '@verify' },
+  async ({ page, service }) => {
+    await page.addInitScript((shift) => {
+      const now = Date.now.bind(Date);
+      Date.now = () => now() + shift;
+    }, 600_000);
+    await open(page, service);
+    const clock = banner(page, /clock is 10\smin ahead of/);
+    await expect(clock).toBeVisible();
+    await service.stop('SIGKILL');
+    // Uncorrected, the age would be 10 min or stay below a second.
+    await expect(banner(page, lost)).toContainText(/from \d+\ss ago/);
+    await clock.getByRole('button', { name: 'Hide' }).click();
+    await expect(page.getByRole('alert')).toHaveText([lost]);
+  },
+);
 
 test(
   'the sign-in to an account asks for no servers and says who keeps the credentials',

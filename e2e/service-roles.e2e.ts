@@ -237,7 +237,7 @@ test('a wall learns no name of a person', async () => {
   expect(inspect(wall.messages, { depth: null, maxArrayLength: null })).not.toMatch(/'(Otto|Ada)'/);
 });
 
-test('each change of a wall is audited, without its secrets', { tag: '@verify' }, async () => {
+test('each change of a wall is audited, without its secrets', async () => {
   const draft = JSON.stringify({ name: 'Hall', query: '' });
   const { wall, code } = JSON.parse((await witness.http('POST', '/walls', draft)).body) as ChangedWall;
   await witness.http('PUT', `/walls/${wall.id}`, draft);

@@ -88,7 +88,7 @@ test('a person whom the proxy names waits for a role, and leaves when its sessio
   await expect(page.getByRole('button', { name: 'Sign in again' })).toBeVisible();
 });
 
-test('with --allow-http, a page that is no secure context signs in', { tag: '@verify' }, async ({ page, team }) => {
+test('with --allow-http, a page that is no secure context signs in', async ({ page, team }) => {
   const url = `http://${host}:${String(team.port)}`;
   const token = await team.token('add ci --role viewer');
   await team.start('--url', url, '--auth-tokens', team.file('tokens'), '--allow-http');

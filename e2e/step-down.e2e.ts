@@ -1,5 +1,4 @@
 import { goTo, openDemo, openHealthy } from './support/console.ts';
-import { isServiceMode } from './support/mode.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -29,12 +28,11 @@ test(
   },
 );
 
-test('the read-only pages show the same state without any actions', { tag: '@screens' }, async ({ page }) => {
+test('the read-only pages show the same state without any actions', async ({ page }) => {
   const world = await startWorld();
   try {
     for (const document of ['wall.html', 'embed.html']) {
-      // The service has one user for all its pages, so there even an administrator's wall must offer no actions.
-      await openDemo(page, world, isServiceMode() ? 'admin' : 'observer', document);
+      await openDemo(page, world, 'observer', document);
       await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
         timeout: 20_000,
       });
@@ -44,9 +42,7 @@ test('the read-only pages show the same state without any actions', { tag: '@scr
         await world.cluster.waitForMetaLeader(),
       );
       await expect(page.getByRole('button', { name: 'Step down…' })).toHaveCount(0);
-      expect(page.workers().map((worker) => worker.url().includes('engine-read'))).toEqual(
-        isServiceMode() ? [] : [true],
-      );
+      expect(page.workers().map((worker) => worker.url().includes('engine-read'))).toEqual([true]);
       await page.context().clearCookies();
       await page.evaluate(() => {
         sessionStorage.clear();

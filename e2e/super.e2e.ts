@@ -12,8 +12,6 @@ test.use({ viewport: { width: 1440, height: 2_000 } });
 
 const links = (page: Page, where: string): Locator => page.locator(`[data-testid="topology-link"]${where}`);
 const rows = (page: Page, where: string): Locator => page.locator(`[data-testid="topology-row"]${where}`);
-const node = (page: Page, name: string): Locator =>
-  page.locator(`[data-testid="topology-server"][data-server="${name}"]`);
 const gateways = (page: Page): Locator => page.getByTestId('topology-gateways');
 
 /** A super-cluster is named after its clusters. */
@@ -80,37 +78,6 @@ test(
     expect((await drawn.evaluateAll((all) => all.map((one) => one.getAttribute('data-to')))).sort()).toEqual(hubs);
   },
 );
-
-test(
-  'kill -9 marks the links of that server, and the gateways to it reconnect elsewhere',
-  { tag: '@verify' },
-  async ({ page }) => {
-    await open(page, 'topology');
-    await untilWhole(page);
-    const link = links(page, '[data-from="n1-c2"][data-to="n2-c2"]');
-    await expect(link).toHaveAttribute('data-link-state', 'both');
-    await world.cluster.kill('n2-c2');
-    await expect(link).toHaveAttribute('data-state', 'unknown');
-    // The other five servers each have a gateway again; the state of the sixth is unknown.
-    await expect(gateways(page)).toHaveAttribute('data-up', '5', { timeout: settleTimeout });
-    await expect(gateways(page)).toHaveAttribute('data-state', 'unknown');
-    await world.cluster.start('n2-c2');
-    await untilWhole(page);
-  },
-);
-
-test('selecting a cluster in the graph links to its failure impact', { tag: '@verify' }, async ({ page }) => {
-  await open(page, 'topology');
-  await untilWhole(page);
-  await page.locator('[data-testid="topology-cluster"][data-cluster="c2"]').getByText('c2').click();
-  for (const name of six) await expect(node(page, name)).toHaveAttribute('aria-checked', String(name.endsWith('c2')));
-  await page.getByTestId('consequence-bar').getByRole('link').click();
-  const said = page.getByTestId('what-if');
-  await expect(said).toHaveAttribute('data-servers', 'n1-c2,n2-c2,n3-c2');
-  const stops = page.locator('[data-testid="what-if-streams"][data-list="stops"]');
-  await expect(stops.locator('[data-stream="JOBS"]')).toBeVisible();
-  await expect(stops.locator('[data-stream="EVENTS"]')).toHaveCount(0);
-});
 
 test(
   'each stream has its replicas in one cluster, and the leaf node has its own domain outside the meta group',

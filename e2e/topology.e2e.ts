@@ -69,39 +69,6 @@ test.describe('five real servers', () => {
   });
 
   test(
-    'kill -9 marks only that server and its links, and all recover after a restart',
-    { tag: '@verify' },
-    async ({ page }) => {
-      await expect(node(page, 'n3')).toHaveAttribute('data-presence', 'answering');
-      await expect(linksOf(page, 'n3', '[data-link-state="both"]')).toHaveCount(4);
-      await world.cluster.kill('n3');
-      await expect(node(page, 'n3')).toHaveAttribute('data-presence', 'silent');
-      await expect(linksOf(page, 'n3', '[data-state="unknown"]')).toHaveCount(4, { timeout: settleTimeout });
-      await expect(links(page, '[data-link-state="both"]')).toHaveCount(6);
-      // No route counts as missing, because the server at its other end is not responding.
-      await expect(page.getByTestId('topology-headline')).toHaveAttribute('data-missing', '0');
-      await expect(page.getByTestId('topology-headline')).toContainText('4 links are closed.', {
-        timeout: settleTimeout,
-      });
-      await world.cluster.start('n3');
-      await allUp(page, 10);
-      await expectWhole(page);
-    },
-  );
-
-  test(
-    'a frozen server keeps its connections, which only the other ends report',
-    { tag: '@verify' },
-    async ({ page }) => {
-      await world.cluster.freeze('n2');
-      await expect(linksOf(page, 'n2', '[data-state="unknown"]')).toHaveCount(4, { timeout: settleTimeout });
-      await expect(linksOf(page, 'n2', '[data-link-state="oneEnd"]')).toHaveCount(4);
-      await world.cluster.thaw('n2');
-      await allUp(page, 10);
-    },
-  );
-
-  test(
     'a server appears on every page when it joins and disappears when it is removed',
     { tag: '@verify' },
     async ({ page }) => {

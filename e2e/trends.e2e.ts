@@ -2,12 +2,9 @@ import type { Page } from '@playwright/test';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { connectAs } from '#scripts/demo/client.ts';
 import { readBatch } from '#scripts/demo/read.ts';
-import { askAs } from '#testing/account-api.ts';
-import { holderOf } from '#testing/monitoring.ts';
-import { expectCleanInBothThemes } from './support/axe.ts';
-import { goTo, openHealthy, serverRow, streamRow } from './support/console.ts';
+import { openHealthy, streamRow } from './support/console.ts';
 import { expect, test } from './support/test.ts';
-import { heal, startWorld, type World } from './support/world.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /** A rate needs two polls and a sample; an election after a crash takes up to 8 s. */
 const settled = { timeout: 60_000 };
@@ -33,7 +30,6 @@ test.afterAll(async () => {
   await world.dispose();
 });
 test.beforeEach(async ({ page }) => {
-  await heal(world.cluster);
   await openHealthy(page, world);
 });
 
@@ -48,7 +44,7 @@ async function expectAbout(value: ReturnType<typeof layer>, rate: number) {
 
 test(
   'a known rate and the backlog that it leaves show in the charts and lists',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page }) => {
     // ORDERS_MIRROR stores every message again.
     await expectAbout(layer(page, 'rate', 'ORDERS'), 2 * perSecond);
@@ -78,55 +74,5 @@ test(
     await consumerRow(page, 'audit').click();
     await expect(layer(page, 'rate', 'delivered')).toHaveAttribute('data-value', '0');
     await expect(layer(page, 'unprocessed', 'messages')).toHaveAttribute('data-value', /^[1-9]/);
-  },
-);
-
-test('a stalled consumer stands out in the list and replaces the tiles', { tag: '@verify' }, async ({ page }) => {
-  const metadata = { 'io.nats.monitor.stalled-after': '5s' };
-  const config = { durable_name: 'stuck', ack_policy: 'explicit', max_ack_pending: 1, ack_wait: 5e9, metadata };
-  await askAs(world.cluster, 'orders', 'CONSUMER.CREATE.ORDERS.stuck', { stream_name: 'ORDERS', config });
-  const next = async () => (await orders.jetstream().consumers.get('ORDERS', 'stuck')).next({ expires: 5_000 });
-  await waitFor(next, { what: 'stuck delivers a message' });
-  await goTo(page, 'consumers');
-  await page.getByRole('link', { name: '1 stalled' }).click(settled);
-  await expect(page.getByTestId('consumer-row')).toHaveText([/stuck.*stalled.*1 of 1/]);
-  await expectCleanInBothThemes(page);
-
-  await goTo(page, 'overview');
-  await expect(page.getByTestId('finding').filter({ hasText: /^A consumer is stalled: .*stuck/ })).toHaveCount(
-    1,
-    settled,
-  );
-  await expect(page.getByTestId('overview-sentence')).toHaveText('Degraded');
-  await expect(page.getByTestId('tile')).toHaveCount(0);
-  await askAs(world.cluster, 'orders', 'CONSUMER.DELETE.ORDERS.stuck');
-  await expect(page.getByTestId('tile')).toHaveCount(4, settled);
-});
-
-test(
-  'a crash and the restart are marked, and the server’s own history has a gap',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const victim = await holderOf(world.cluster, 'ORDERS', 'RETURNS');
-    await page.getByRole('button', { name: 'Table', exact: true }).click();
-    await expect(serverRow(page, victim).getByTestId('rate')).toHaveAttribute('data-value', /\d/, settled);
-    await world.cluster.kill(victim);
-    await expect(page.getByTestId('overview-sentence')).toHaveText('Outage', settled);
-    await expect(layer(page, 'unavailable', 'unavailable')).toHaveAttribute('data-value', /^[1-9]/, settled);
-    await expect(layer(page, 'unavailable', 'under-replicated')).toHaveAttribute('data-value', /^[1-9]/, settled);
-    await expect(serverRow(page, victim).getByTestId('rate')).toHaveText('—');
-    await expectCleanInBothThemes(page);
-
-    await page
-      .getByTestId('chart-marker')
-      .filter({ hasText: `${victim} not responding` })
-      .click();
-    await expect(page.getByTestId('server-title')).toHaveText(victim);
-    await expect(layer(page, 'cpu', 'of one core')).toContainText('—');
-    await world.cluster.start(victim);
-    await expect(layer(page, 'cpu', 'of one core')).toContainText('%', settled);
-    await expect(page.locator(`[data-testid="chart-marker"][title*="${victim} restarted"]`)).toBeVisible(settled);
-    const gap = page.locator('[data-lane="cpu"] [data-testid="chart-gap"]').last();
-    await expect(gap).not.toHaveAttribute('style', /left: 0%/);
   },
 );

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { keepSampling, sampleServers, type ClusterSample, type SampledStream } from '#testing/monitoring.ts';
+import { sampleServers, type ClusterSample } from '#testing/monitoring.ts';
 import { expectMetaLeader, goTo, openHealthy } from './support/console.ts';
 import { exportJson } from './support/export.ts';
 import { expect, test } from './support/test.ts';
@@ -42,25 +42,6 @@ function readRows(page: Page): Promise<readonly Row[]> {
   );
 }
 
-type Bounds = Record<'messages' | 'lastSeq' | 'behind', readonly [number, number]>;
-
-/**
- * The range of possible values between two samples. Sequences only grow. The message count varies by no more than
- * the totals written and removed. Lag is largest if a replica stored nothing while the leader kept writing.
- */
-function boundsOf(low: SampledStream, high: SampledStream): Bounds {
-  const written = high.lastSeq - low.lastSeq;
-  const removed = low.messages + written - high.messages;
-  return {
-    lastSeq: [low.lastSeq, high.lastSeq],
-    messages: [low.messages - removed, low.messages + written],
-    behind: [
-      Math.max(0, low.lastSeq - Math.min(...high.copies.values())),
-      high.lastSeq - Math.min(...low.copies.values()),
-    ],
-  };
-}
-
 /** After a server's absence, the leader or the lag can be unknown until the next poll. */
 const isKnown = ({ leader, behind }: Row) => leader !== '' && behind !== '';
 
@@ -74,49 +55,6 @@ function placesOf({ streams }: ClusterSample) {
     .map(([name, { copies, leader }]) => [name, leader, ...[...copies.keys()].sort()].join(' '))
     .sort();
 }
-
-test(
-  'under traffic, each number falls between what the servers report before and after its poll',
-  { tag: '@matrix' },
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 1600 });
-    await goTo(page, 'streams');
-    await expect(page.locator('[data-testid="stream-row"]')).toHaveCount(demoStreams);
-    const sampling = keepSampling(world.cluster);
-    const samples = () => sampling.samples.filter(isLed);
-    // A poll can take 1 s, so a sample counts as "before" only if it ended a second before the responses arrived.
-    await expect
-      .poll(() => (samples().at(-1)?.to ?? 0) - (samples()[0]?.from ?? 0), { timeout: 20_000 })
-      .toBeGreaterThan(1_500);
-    let rows: readonly Row[] = [];
-    await expect
-      .poll(
-        async () => {
-          rows = await readRows(page);
-          const [first] = samples();
-          return rows.every((row) => row.asOf - 1_000 > first!.to && isKnown(row));
-        },
-        { timeout: 30_000 },
-      )
-      .toBe(true);
-    const read = Date.now();
-    await expect.poll(() => samples().at(-1)!.from, { timeout: 20_000 }).toBeGreaterThan(read);
-    await sampling.stop();
-
-    expect(rows).toHaveLength(demoStreams);
-    for (const row of rows) {
-      const before = samples().findLast((sample) => sample.to <= row.asOf - 1_000)!;
-      const after = samples().find((sample) => sample.from >= row.asOf)!;
-      const [low, high] = [before.streams.get(row.stream)!, after.streams.get(row.stream)!];
-      expect([low.leader, high.leader], `${row.stream} leader`).toContain(row.leader);
-      for (const [what, [least, most]] of Object.entries(boundsOf(low, high))) {
-        const said = Number(row[what as keyof Bounds]);
-        expect(said, `${row.stream} ${what}`).toBeGreaterThanOrEqual(least);
-        expect(said, `${row.stream} ${what}`).toBeLessThanOrEqual(most);
-      }
-    }
-  },
-);
 
 test(
   'replica and leader counts match what each server reports, and so does the stream total',

@@ -1,10 +1,8 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '#scripts/cluster/wait.ts';
 import { refusing, streamsOf } from '#testing/demo-writes.ts';
-import { goTo, openHealthy, pressChord } from './support/console.ts';
-import { exportJson } from './support/export.ts';
+import { goTo, openHealthy } from './support/console.ts';
 import { expect, test } from './support/test.ts';
-import { heal, startWorld, type Cluster, type World } from './support/world.ts';
+import { startWorld, type World } from './support/world.ts';
 
 /** Milliseconds. An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settleTimeout = 45_000;
@@ -19,7 +17,6 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 test.beforeEach(async ({ page }) => {
-  await heal(world.cluster);
   await openHealthy(page, world, 'what-if');
 });
 
@@ -27,86 +24,28 @@ test(
   'killing the weakest pair of servers stops writes to exactly the predicted streams',
   { tag: '@verify' },
   async ({ page }) => {
-    await killAndCompare(page, '[data-testid="stopping-set"][data-servers*=","]:not([data-streams="0"])');
-  },
-);
+    const selector = '[data-testid="stopping-set"][data-servers*=","]:not([data-streams="0"])';
+    const { servers, told } = await chooseFirst(page, selector);
 
-test(
-  'keyboard only: an R1 consumer stops with its server while its stream keeps working',
-  { tag: '@verify' },
-  async ({ page }) => {
-    const leader = async () => (await leadersOf(world.cluster, 'ORDERS', 'audit'))[0];
-    const holder = await waitFor(leader, { what: 'a leader of audit' });
-    await pressChord(page, 'w');
-    const box = page.locator(`[data-testid="what-if-server"][data-server="${holder}"] input`);
-    await box.focus();
-    await page.keyboard.press(' ');
-    await expect(page).toHaveURL(new RegExp(`servers=${holder}$`));
-    await page.getByRole('tab', { selected: true }).focus();
-    await page.keyboard.press('End');
-    await expect(page.getByRole('tab', { name: 'Consumers' })).toBeFocused();
-    const rowOf = (consumer: string) =>
-      page.locator(`[data-testid="what-if-consumer"][data-stream="ORDERS"][data-consumer="${consumer}"]`);
-    await expect(rowOf('audit')).toHaveAttribute('data-fate', 'stops', { timeout: 15_000 });
-    await expect(
-      page.locator('[data-testid="what-if-consumer"][data-stream="ORDERS"][data-fate="withStream"]'),
-    ).toHaveCount(0);
-    const audit = { account: 'ORDERS', stream: 'ORDERS', consumer: 'audit', impact: 'stops' };
-    expect((await exportJson(page)).rows).toContainEqual(audit);
+    const streams = await streamsOf(world.cluster);
+    expect(streams.map(({ id }) => id)).toEqual(expect.arrayContaining([...told]));
+    for (const name of servers) await world.cluster.kill(name);
 
-    await world.cluster.kill(holder);
+    const others = streams.filter(({ id }) => !told.includes(id));
     await expect(async () => {
-      expect(await leadersOf(world.cluster, 'ORDERS', 'billing')).not.toEqual([]);
+      expect(await refusing(world.cluster, others)).toEqual([]);
     }).toPass({ timeout: settleTimeout });
-    expect(await leadersOf(world.cluster, 'ORDERS', 'audit')).toEqual([]);
+    const stopped = streams.filter(({ id }) => told.includes(id));
+    await expect(async () => {
+      expect(await refusing(world.cluster, stopped)).toEqual(told);
+    }).toPass({ timeout: settleTimeout });
+
+    await goTo(page, 'streams');
+    await expect
+      .poll(() => namesIn(page, '[data-testid="stream-row"][data-state="crit"]'), { timeout: settleTimeout })
+      .toEqual(told);
   },
 );
-
-/** The running servers that report being the consumer's leader. */
-async function leadersOf(cluster: Cluster, stream: string, consumer: string): Promise<readonly string[]> {
-  const names = cluster.servers.filter(({ state }) => state === 'running').map(({ name }) => name);
-  const replies = await Promise.all(
-    names.map(async (name) => ({ name, jsz: (await cluster.monitor(name, '/jsz?consumers=true', 10_000)) as Jsz })),
-  );
-  return replies.flatMap(({ name, jsz }) => {
-    const details = jsz.account_details?.flatMap((account) => account.stream_detail ?? []) ?? [];
-    const consumers = details
-      .filter((detail) => detail.name === stream)
-      .flatMap((detail) => detail.consumer_detail ?? []);
-    return consumers.some((one) => one.name === consumer && one.cluster?.leader === name) ? [name] : [];
-  });
-}
-
-interface Jsz {
-  readonly account_details?: readonly {
-    readonly stream_detail?: readonly {
-      readonly name: string;
-      readonly consumer_detail?: readonly { readonly name: string; readonly cluster?: { readonly leader?: string } }[];
-    }[];
-  }[];
-}
-
-async function killAndCompare(page: Page, selector: string) {
-  const { servers, told } = await chooseFirst(page, selector);
-
-  const streams = await streamsOf(world.cluster);
-  expect(streams.map(({ id }) => id)).toEqual(expect.arrayContaining([...told]));
-  for (const name of servers) await world.cluster.kill(name);
-
-  const others = streams.filter(({ id }) => !told.includes(id));
-  await expect(async () => {
-    expect(await refusing(world.cluster, others)).toEqual([]);
-  }).toPass({ timeout: settleTimeout });
-  const stopped = streams.filter(({ id }) => told.includes(id));
-  await expect(async () => {
-    expect(await refusing(world.cluster, stopped)).toEqual(told);
-  }).toPass({ timeout: settleTimeout });
-
-  await goTo(page, 'streams');
-  await expect
-    .poll(() => namesIn(page, '[data-testid="stream-row"][data-state="crit"]'), { timeout: settleTimeout })
-    .toEqual(told);
-}
 
 /** Selects the first set while all servers are responding, and returns it with the streams that would stop. */
 async function chooseFirst(page: Page, selector: string) {

@@ -6,10 +6,19 @@ const folder = (name: string, workers: number) => ({ name, testDir: name, testMa
 
 /** `npm run verify NAME` runs the project `NAME`, and any that are called `NAME/…`. */
 export const projects = [
-  // The browser tests that are too long for CI.
-  { name: 'screens', testDir: '..', testMatch: '**/*.e2e.ts', grep: /@verify/, workers: 2, timeout: 240_000 },
+  // The browser tests that are too long for CI. Many wait for servers, hence more workers than cores.
+  {
+    name: 'screens',
+    testDir: '..',
+    testMatch: '**/*.e2e.ts',
+    // `access` runs every case of a frame.
+    testIgnore: '**/service-embed.e2e.ts',
+    grep: /@verify/,
+    workers: 3,
+    timeout: 240_000,
+  },
 
-  // Rights, frames and markup, with every case.
+  // Rights, tenants, frames and markup.
   folder('access', 2),
 
   // The main journey in Firefox and WebKit.

@@ -45,7 +45,7 @@ export function handshakeFailures(stage: Stage): void {
     }
   });
 
-  test('the SDK refuses an address that is not https', { tag: '@verify' }, async ({ page }) => {
+  test('the SDK refuses an address that is not https', async ({ page }) => {
     const { codes } = await mount(page, { src: 'ws://127.0.0.1:1' });
     await expect.poll(codes).toEqual(['bad-src']);
     await expect(page.getByRole('alert')).toContainText('https');
@@ -60,35 +60,31 @@ export function handshakeFailures(stage: Stage): void {
   });
 
   for (const isListed of [false, true])
-    test(
-      `a host in a frame of ${isListed ? 'a listed site works' : 'another site is refused'}`,
-      { tag: '@verify' },
-      async ({ page }) => {
-        const inner = rig.host.origin(variant);
-        const outer = rig.host.origins.find((origin) => origin !== inner)!;
-        if (!isListed) await serveConfig(page, { embed: { origins: [inner] } });
-        await page.goto(outer);
-        await page.evaluate(
-          (src) =>
-            document.body.append(Object.assign(document.createElement('iframe'), { src, width: 900, height: 600 })),
-          inner,
-        );
-        const middle = page.frameLocator('iframe');
-        await middle.locator('main').evaluate(
-          async (main, { src, token, sdk }) => {
-            ((await import(sdk)) as typeof Sdk).mount(main, {
-              src,
-              getToken: () => token,
-              route: '/streams',
-              autoHeight: true,
-            });
-          },
-          { src: rig.service.url, token: await issue(), sdk: '/conclave-embed.js' },
-        );
-        const frame = middle.frameLocator('iframe');
-        await expect(isListed ? streamLink(frame) : problem(frame, 'nested-frame')).toBeVisible();
-      },
-    );
+    test(`a host in a frame of ${isListed ? 'a listed site works' : 'another site is refused'}`, async ({ page }) => {
+      const inner = rig.host.origin(variant);
+      const outer = rig.host.origins.find((origin) => origin !== inner)!;
+      if (!isListed) await serveConfig(page, { embed: { origins: [inner] } });
+      await page.goto(outer);
+      await page.evaluate(
+        (src) =>
+          document.body.append(Object.assign(document.createElement('iframe'), { src, width: 900, height: 600 })),
+        inner,
+      );
+      const middle = page.frameLocator('iframe');
+      await middle.locator('main').evaluate(
+        async (main, { src, token, sdk }) => {
+          ((await import(sdk)) as typeof Sdk).mount(main, {
+            src,
+            getToken: () => token,
+            route: '/streams',
+            autoHeight: true,
+          });
+        },
+        { src: rig.service.url, token: await issue(), sdk: '/conclave-embed.js' },
+      );
+      const frame = middle.frameLocator('iframe');
+      await expect(isListed ? streamLink(frame) : problem(frame, 'nested-frame')).toBeVisible();
+    });
 
   test('a wrong nonce, a second init and bad messages are ignored and counted', async ({ page }) => {
     const host = await wireHost(page, stage);
@@ -125,13 +121,13 @@ export function handshakeFailures(stage: Stage): void {
       expect(host.all('ready')).toEqual([]);
     });
 
-  test('fields and scopes of a later version are left out', { tag: '@verify' }, async ({ page }) => {
+  test('fields and scopes of a later version are left out', async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init({ later: 1, config: { scopes: ['teleport', 'messages'], chrome: 'none', servers: [], later: 1 } });
     expect((await host.next('token-request')).p['scopes']).toEqual(['read', 'messages']);
   });
 
-  test('settings of the wrong type are refused', { tag: '@verify' }, async ({ page }) => {
+  test('settings of the wrong type are refused', async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init({ config: { scopes: 'read' } });
     await expect(problem(host.frame, 'bad-config')).toBeVisible();
@@ -149,7 +145,7 @@ export function handshakeFailures(stage: Stage): void {
     await expect(page.getByRole('alert')).toContainText('This page belongs inside another page');
   });
 
-  test('a server that config.json does not list gets no token', { tag: '@verify' }, async ({ page }) => {
+  test('a server that config.json does not list gets no token', async ({ page }) => {
     const pages = await servePages({ root: demoBuild.directory, wsOrigins: [] });
     try {
       const [listed, other] = rig.world.cluster.servers.map(({ wsUrl }) => wsUrl);
@@ -162,7 +158,7 @@ export function handshakeFailures(stage: Stage): void {
     }
   });
 
-  test('a reloaded frame has a new nonce, and its old port is dead', { tag: '@verify' }, async ({ page }) => {
+  test('a reloaded frame has a new nonce, and its old port is dead', async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init();
     await host.next('token-request');

@@ -47,7 +47,7 @@ export function happyPaths(stage: Stage): void {
     },
   );
 
-  test('routes go both ways, without echo and without entries in the history', { tag: '@verify' }, async ({ page }) => {
+  test('routes go both ways, without echo and without entries in the history', async ({ page }) => {
     const embedded = await open(page, { route: '/streams?filter=NE', chrome: 'full' });
     const { frame, navigated, route } = embedded;
     const entries = await page.evaluate(() => history.length);
@@ -79,7 +79,7 @@ export function happyPaths(stage: Stage): void {
     await expect(tab.getByRole('alert')).toContainText('This page belongs inside another page');
   });
 
-  test('theme and locale follow the host', { tag: '@verify' }, async ({ page }) => {
+  test('theme and locale follow the host', async ({ page }) => {
     const embedded = await open(page, { theme: { mode: 'dark', accent: '#7c3aed' }, route: '/streams/ORDERS/NEW' });
     const html = embedded.frame.locator('html');
     await expect(html).toHaveAttribute('data-theme', 'dark');
@@ -188,7 +188,7 @@ export function happyPaths(stage: Stage): void {
     },
   );
 
-  test('revoke signs out until the host reloads the frame', { tag: '@verify' }, async ({ page }) => {
+  test('revoke signs out until the host reloads the frame', async ({ page }) => {
     const embedded = await open(page);
     await embedded.call('revoke');
     await expect.poll(embedded.state).toBe('auth');
@@ -199,40 +199,36 @@ export function happyPaths(stage: Stage): void {
     await expect(streamLink(embedded.frame)).toBeVisible();
   });
 
-  test(
-    'the element takes early properties and attributes, and survives a move',
-    { tag: '@verify' },
-    async ({ page }) => {
-      await page.goto(rig.host.origin(variant));
-      await page.exposeFunction('issue', () => issue());
-      const events = await page.evaluateHandle(
-        async ({ src, sdk }) => {
-          const seen: string[] = [];
-          const element = document.createElement('conclave-console');
-          for (const [name, value] of Object.entries({ src, theme: 'dark', route: '/streams', 'auto-height': 'false' }))
-            element.setAttribute(name, value);
-          element.getToken = Reflect.get(window, 'issue') as ConclaveConsoleElement['getToken'];
-          document.body.addEventListener('conclave-navigated', ({ detail }) => seen.push(detail.route));
-          document.querySelector('main')!.append(element);
-          await import(sdk);
-          return seen;
-        },
-        { src: rig.service.url, sdk: '/conclave-embed.js' },
-      );
-      const [element, frame] = [page.locator('conclave-console'), page.frameLocator('iframe')];
-      await expect(page.locator('iframe')).toHaveAttribute('part', 'frame');
-      await expect(page.locator('iframe')).toHaveAttribute('sandbox', /allow-scripts allow-same-origin/);
-      await expect(page.locator('iframe')).toHaveCSS('height', '600px');
-      await streamLink(frame).click();
-      await element.evaluate((self) => self.setAttribute('theme', 'light'));
-      await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW']);
-      await element.evaluate((self) => document.body.append(self));
-      await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW', '/streams/ORDERS/NEW']);
-      await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light');
-    },
-  );
+  test('the element takes early properties and attributes, and survives a move', async ({ page }) => {
+    await page.goto(rig.host.origin(variant));
+    await page.exposeFunction('issue', () => issue());
+    const events = await page.evaluateHandle(
+      async ({ src, sdk }) => {
+        const seen: string[] = [];
+        const element = document.createElement('conclave-console');
+        for (const [name, value] of Object.entries({ src, theme: 'dark', route: '/streams', 'auto-height': 'false' }))
+          element.setAttribute(name, value);
+        element.getToken = Reflect.get(window, 'issue') as ConclaveConsoleElement['getToken'];
+        document.body.addEventListener('conclave-navigated', ({ detail }) => seen.push(detail.route));
+        document.querySelector('main')!.append(element);
+        await import(sdk);
+        return seen;
+      },
+      { src: rig.service.url, sdk: '/conclave-embed.js' },
+    );
+    const [element, frame] = [page.locator('conclave-console'), page.frameLocator('iframe')];
+    await expect(page.locator('iframe')).toHaveAttribute('part', 'frame');
+    await expect(page.locator('iframe')).toHaveAttribute('sandbox', /allow-scripts allow-same-origin/);
+    await expect(page.locator('iframe')).toHaveCSS('height', '600px');
+    await streamLink(frame).click();
+    await element.evaluate((self) => self.setAttribute('theme', 'light'));
+    await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW']);
+    await element.evaluate((self) => document.body.append(self));
+    await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW', '/streams/ORDERS/NEW']);
+    await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light');
+  });
 
-  test('two frames on one page are two tenants', { tag: '@verify' }, async ({ page }) => {
+  test('two frames on one page are two tenants', async ({ page }) => {
     const orders = await open(page, { height: 400 });
     const app = await open(page, { height: 400, getToken: () => issue({ name: 'bob', account: 'APP' }) });
     await expect(streamLink(orders.frame)).toBeVisible();

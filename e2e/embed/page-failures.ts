@@ -61,7 +61,7 @@ export function pageFailures(stage: Stage): void {
     expect([embedded.errors[0]?.fatal, failures]).toEqual([false, []]);
   });
 
-  test('a draft is in no storage, and the next person does not see it', { tag: '@verify' }, async ({ page }) => {
+  test('a draft is in no storage, and the next person does not see it', async ({ page }) => {
     const options = { scopes: ['read', 'stream-create'], route: '/create/stream' } as const;
     const first = await open(page, options);
     await first.frame.getByLabel('Name', { exact: true }).fill('TAKEOVER');

@@ -51,14 +51,14 @@ export function tokenFailures(stage: Stage): void {
     ['token-refused', { value: 'made-up' }, 'not accepted'],
     ['token-wrong-kind', { kind: 'nats-jwt' }, 'needs a token issued by its service'],
   ] as const)
-    test(`${code} has its own message, which does not quote the token`, { tag: '@verify' }, async ({ page }) => {
+    test(`${code} has its own message, which does not quote the token`, async ({ page }) => {
       const token = { ...(await issue()), ...change };
       const embedded = await mount(page, { getToken: () => token });
       await expectProblem(embedded, code, text);
       expect(JSON.stringify(embedded.errors)).not.toContain(token.value);
     });
 
-  test('a renewal for another tenant is refused, and the first one stays', { tag: '@verify' }, async ({ page }) => {
+  test('a renewal for another tenant is refused, and the first one stays', async ({ page }) => {
     const host = await wireHost(page, stage);
     await host.init();
     await host.send('token', await issue());
@@ -92,7 +92,7 @@ export function tokenFailures(stage: Stage): void {
     expect(embedded.codes()).toEqual(['token-unavailable']);
   });
 
-  test('login-required waits as long as the host asks, or for the user', { tag: '@verify' }, async ({ page }) => {
+  test('login-required waits as long as the host asks, or for the user', async ({ page }) => {
     let isBack = false;
     const embedded = await mount(page, {
       getToken: () => (isBack ? issue() : { reason: 'login-required', retryAfterMs: 600_000 }),

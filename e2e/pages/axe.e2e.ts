@@ -1,12 +1,9 @@
-import type { Page } from '@playwright/test';
 import { nodeOf, streamId } from '#testing/scripted-server/cluster.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { cutRoute } from '#testing/scripted-server/links.ts';
-import { expectCleanIn, expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
 import { goTo, openHealthy, serverRow } from '#e2e/support/console.ts';
-import { pageOnly } from '#e2e/support/mode.ts';
-import type { ScriptedWorld } from '#e2e/support/scripted.ts';
-import { expect, test, type Start } from './test.ts';
+import { expect, test } from './test.ts';
 
 /** Each page state once: its path, and a selector that shows it has rendered. */
 const screens = {
@@ -61,77 +58,29 @@ const wizards = {
   ],
 } satisfies Screens;
 
-/** Between them, these have each drawing and each colour of a state. */
-const mainPaths = ['overview', 'meta', 'placement', 'topology?servers=n3', 'streams', 'streams/ORDERS/ORDERS/replicas'];
-
 type Screens = Readonly<Record<string, readonly (readonly [path: string, shown: string])[]>>;
 
-async function visit(page: Page, paths: Screens[string], check: (path: string) => Promise<void>) {
-  for (const [path, shown] of paths) {
-    await goTo(page, path);
-    await expect(page.locator(shown).first(), path).toBeVisible();
-    await check(path);
-  }
-}
-
-/** Opens a healthy cluster, then makes one replica lag and cuts one route. */
-async function open(page: Page, start: Start): Promise<ScriptedWorld> {
-  const world = await start(demoCluster());
-  await openHealthy(page, world);
-  const { cluster } = world.server;
-  cluster.streams.get(streamId('ORDERS', 'ORDERS'))!.behind.set('n2', 40);
-  cutRoute(cluster, 'n2', 'n5');
-  return world;
-}
-
-async function openWithSilentServer(page: Page, start: Start) {
-  const world = await open(page, start);
-  nodeOf(world.server.cluster, 'n3').up = false;
-  await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
-}
-
-for (const [what, groups] of Object.entries({ 'the pages': screens, 'the wizards': wizards })) {
-  const paths = Object.values<Screens[string]>(groups).flat();
-  test(`axe finds no violations on ${what}, in the light theme`, { tag: '@screens' }, async ({ page, start }) => {
-    await open(page, start);
-    await visit(page, paths, (path) => expectCleanIn('light', page, path));
+for (const [what, paths] of Object.entries<Screens[string]>({ ...screens, ...wizards }))
+  test(`axe finds no violations on ${what}, in both themes`, { tag: '@verify' }, async ({ page, start }) => {
+    const world = await start(demoCluster());
+    await openHealthy(page, world);
+    // A lagging replica, a cut route and a silent server bring out each colour of a state.
+    const { cluster } = world.server;
+    cluster.streams.get(streamId('ORDERS', 'ORDERS'))!.behind.set('n2', 40);
+    cutRoute(cluster, 'n2', 'n5');
+    if (what in screens) {
+      nodeOf(cluster, 'n3').up = false;
+      await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
+    }
+    for (const [path, shown] of paths) {
+      await goTo(page, path);
+      await expect(page.locator(shown).first(), path).toBeVisible();
+      await expectCleanInBothThemes(page, path);
+    }
   });
 
-  test(`axe finds no violations on ${what}, in the dark theme`, { tag: '@matrix' }, async ({ page, start }) => {
-    await open(page, start);
-    await visit(page, paths, (path) => expectCleanIn('dark', page, path));
-  });
-}
-
-test(
-  'axe finds no violations on the main pages while a server is not responding, in the dark theme',
-  { tag: '@verify' },
-  async ({ page, start }) => {
-    const main = Object.values<Screens[string]>(screens)
-      .flat()
-      .filter(([path]) => mainPaths.includes(path));
-    expect(main).toHaveLength(mainPaths.length);
-    await openWithSilentServer(page, start);
-    await visit(page, main, (path) => expectCleanIn('dark', page, path));
-  },
-);
-
-for (const [what, paths] of Object.entries(screens))
-  test(
-    `axe finds no violations on ${what} while a server is not responding, in both themes`,
-    { tag: '@matrix' },
-    async ({ page, start }) => {
-      await openWithSilentServer(page, start);
-      await visit(page, paths, (path) => expectCleanInBothThemes(page, path));
-    },
-  );
-
-test(
-  'axe finds no violations on the connect page, in both themes',
-  pageOnly('the connect page'),
-  async ({ page, start }) => {
-    await page.goto((await start(demoCluster())).demoUrl);
-    await expect(page.getByRole('button', { name: /administrator/i })).toBeVisible();
-    await expectCleanInBothThemes(page);
-  },
-);
+test('axe finds no violations on the connect page, in both themes', async ({ page, start }) => {
+  await page.goto((await start(demoCluster())).demoUrl);
+  await expect(page.getByRole('button', { name: /administrator/i })).toBeVisible();
+  await expectCleanInBothThemes(page);
+});

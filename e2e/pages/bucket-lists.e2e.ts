@@ -15,7 +15,7 @@ function withBuckets() {
 
 test(
   'buckets are listed in their own terms, and lead to their keys and back',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page, start }) => {
     const world = await start(withBuckets());
     await openHealthy(page, world);

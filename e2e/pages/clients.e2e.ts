@@ -3,7 +3,6 @@ import { nodeOf, type ScriptedCluster } from '#testing/scripted-server/cluster.t
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
 import { goTo, openDemo, openHealthy, pressChord } from '#e2e/support/console.ts';
-import { pageOnly } from '#e2e/support/mode.ts';
 import { expect, test } from './test.ts';
 
 /** Milliseconds. Clients and accounts are polled every five seconds. */
@@ -87,7 +86,7 @@ test(
 
 test(
   'without the background worker, account access says that it is unknown instead of loading',
-  pageOnly('the background worker', '@verify'),
+  { tag: '@verify' },
   async ({ page, start }) => {
     await openHealthy(page, await start(demoCluster()), 'access');
     await expect(page.getByTestId('access-row')).toHaveCount(2);

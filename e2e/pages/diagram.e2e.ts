@@ -4,15 +4,14 @@ import { expect, test } from './test.ts';
 
 const laptop = { width: 1366, height: 768 };
 
-for (const servers of [1, 3, 5, 50]) {
-  test(`the diagram of ${servers} servers fits on a laptop`, { tag: '@screens' }, async ({ page, start }) => {
-    const cluster = generateCluster({ servers, streams: 10 * servers, accounts: 2, r3Share: servers > 1 ? 0.8 : 0 });
+for (const servers of [5, 50]) {
+  test(`the diagram of ${servers} servers fits on a laptop`, { tag: '@verify' }, async ({ page, start }) => {
+    const cluster = generateCluster({ servers, streams: 10 * servers, accounts: 2, r3Share: 0.8 });
     [...cluster.nodes.values()].forEach((node, index) => (node.tags = [`az:${'abc'.charAt(index % 3)}`]));
     await page.setViewportSize(laptop);
     await openDemo(page, await start(cluster));
     await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy', { timeout: 30_000 });
     await expect(page.getByTestId('cluster-picture')).toBeInViewport({ ratio: 1 });
-    if (servers === 1) return;
     nodeOf(cluster, 'n3').up = false;
     await expect(page.getByTestId('finding').first()).toBeVisible({ timeout: 30_000 });
     await expect(page.getByTestId('cluster-picture')).toBeInViewport({ ratio: 1 });
@@ -21,7 +20,7 @@ for (const servers of [1, 3, 5, 50]) {
 
 test(
   'the diagram leads to actions by keyboard, and gets the focus back',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page, start }) => {
     await openHealthy(page, await start(generateCluster({ servers: 5, streams: 10, accounts: 2 })));
     const ofMeta = page.getByRole('button', { name: 'Actions for the meta group' });

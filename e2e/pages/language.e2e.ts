@@ -2,12 +2,11 @@ import type { Page } from '@playwright/test';
 import { readCatalogues } from '#scripts/messages/catalogues.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { expectClean } from '#e2e/support/axe.ts';
-import { demoAddress, goTo, openHealthy } from '#e2e/support/console.ts';
+import { goTo, openHealthy } from '#e2e/support/console.ts';
 import { mainPages } from '#e2e/support/main-pages.ts';
-import { isServiceMode } from '#e2e/support/mode.ts';
 import { expect, test } from './test.ts';
 
-const catalogues = readCatalogues('src/text/catalogues');
+const catalogues = await readCatalogues();
 const chinese = new Set(catalogues.get('zh-CN')!.values());
 
 /** English messages that are not also Chinese ones. Single lower-case words are left out: data can be spelled like them. */
@@ -34,12 +33,12 @@ async function untranslated(page: Page): Promise<string[]> {
 test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-CN' });
 
-  test('every main page is Chinese and fits a phone', { tag: '@screens' }, async ({ page, start }) => {
-    await page.goto(await demoAddress(await start(demoCluster())));
+  test('every main page is Chinese and fits a phone', { tag: '@verify' }, async ({ page, start }) => {
+    await page.goto((await start(demoCluster())).demoUrl);
     await expect(page.getByRole('combobox', { name: '语言' })).toHaveValue('zh-CN');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     expect(await untranslated(page)).toEqual([]);
-    if (!isServiceMode()) await page.getByRole('button', { name: '以管理员身份打开' }).click();
+    await page.getByRole('button', { name: '以管理员身份打开' }).click();
     await expect(page.getByTestId('overview-sentence')).toHaveText('健康');
     await expectClean(page);
     await page.setViewportSize({ width: 390, height: 844 });
@@ -56,7 +55,7 @@ test.describe('in a Chinese browser', () => {
     { tag: '@verify' },
     async ({ page, start }) => {
       await page.route('**/assets/chinese-*.js', (route) => route.fulfill({ status: 404 }));
-      await page.goto(await demoAddress(await start(demoCluster())));
+      await page.goto((await start(demoCluster())).demoUrl);
       const language = page.getByRole('combobox', { name: 'Language' });
       await expect(language).toHaveValue('en');
       await language.selectOption('zh-CN');

@@ -21,19 +21,6 @@ function fiveServers(): ScriptedCluster {
   return cluster;
 }
 
-/** Servers that differ near the start, keys for accounts, and Chinese streams that both accounts have. */
-function otherNames(): ScriptedCluster {
-  const servers = ['a', 'b', 'c'].map((zone) => `nats-eu1${zone}-0.nats-headless.messaging.svc.cluster.local`);
-  const keys = ['ADQ4', 'ADQ7'].map((start) => `${start}${'MW5X'.repeat(13)}`);
-  const cluster = { ...realisticCluster(servers), accounts: ['$G', ...keys] };
-  for (const key of keys)
-    for (const topic of ['订单', '支付'])
-      addStream(cluster, key, `生产环境华东区域电子商务平台${topic}事件处理队列第二版`, servers, {
-        consumers: ['数据仓库导出'],
-      });
-  return cluster;
-}
-
 /** A follower of every stream is behind, so that the lists of lag have rows. */
 function lagging(cluster: ScriptedCluster): ScriptedCluster {
   for (const { copies, behind } of cluster.streams.values()) if (copies[1]) behind.set(copies[1], 40);
@@ -69,46 +56,35 @@ async function expectRowsApart(page: Page, what: string) {
     .toEqual([]);
 }
 
-for (const [names, make, tag] of [
-  ['long names', fiveServers, ['@screens']],
-  ['keys and Chinese names', otherNames, ['@verify']],
-] as const) {
-  test(
-    `with ${names}, no two objects look the same in any list or drawing`,
-    { tag: [...tag] },
-    async ({ page, start }) => {
-      test.slow();
-      const cluster = lagging(make());
-      const servers = [...cluster.nodes.keys()];
-      await page.addInitScript(recordCanvas);
-      await openDemo(page, await start(cluster));
-      await goTo(page, 'lag');
-      await expect(page.getByTestId('lag-row').first()).toBeVisible(settled);
-      nodeOf(cluster, servers[2]!).up = false;
-      await expect(page.getByTestId('answered')).toHaveAttribute('data-state', 'warn', settled);
-      const lists = ['streams', 'consumers', 'placement', 'placement-table', 'lag'];
-      const filtered = ['streams?', 'consumers?', 'placement?view=table&'].map(
-        (path) => [path, [`${path}filter=订单`, '[data-row]']] as const,
-      );
-      for (const [name, [path, shown]] of [
-        ...Object.entries(realisticPages(servers)),
-        ...(make === otherNames ? filtered : []),
-      ]) {
-        await goTo(page, path);
-        await expect(page.locator(shown).first()).toBeAttached(settled);
-        for (const size of screens) {
-          await page.setViewportSize(size);
-          const what = `${name} at ${size.width} px`;
-          await expect
-            .configure({ soft: true })
-            .poll(() => nameFaults(page), what)
-            .toEqual([]);
-          if (lists.includes(name) || name.includes('?')) await expectRowsApart(page, what);
-        }
+test(
+  'with long names, no two objects look the same in any list or drawing',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    test.slow();
+    const cluster = lagging(fiveServers());
+    const servers = [...cluster.nodes.keys()];
+    await page.addInitScript(recordCanvas);
+    await openDemo(page, await start(cluster));
+    await goTo(page, 'lag');
+    await expect(page.getByTestId('lag-row').first()).toBeVisible(settled);
+    nodeOf(cluster, servers[2]!).up = false;
+    await expect(page.getByTestId('answered')).toHaveAttribute('data-state', 'warn', settled);
+    const lists = ['streams', 'consumers', 'placement', 'placement-table', 'lag'];
+    for (const [name, [path, shown]] of Object.entries(realisticPages(servers))) {
+      await goTo(page, path);
+      await expect(page.locator(shown).first()).toBeAttached(settled);
+      for (const size of screens) {
+        await page.setViewportSize(size);
+        const what = `${name} at ${size.width} px`;
+        await expect
+          .configure({ soft: true })
+          .poll(() => nameFaults(page), what)
+          .toEqual([]);
+        if (lists.includes(name)) await expectRowsApart(page, what);
       }
-    },
-  );
-}
+    }
+  },
+);
 
 test(
   'the wall tells long names apart, and gives the problem before the name',

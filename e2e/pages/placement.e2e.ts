@@ -65,47 +65,43 @@ test(
   },
 );
 
-test(
-  'PNG and CSV exports contain all rows, and names cannot become formulas',
-  { tag: '@screens' },
-  async ({ page, start }) => {
-    const cluster = generateCluster({ servers: 9, streams: 2_000, accounts: 20, r3Share: 1 });
-    addStream(cluster, 'ACC1', '=cmd()', ['n1', 'n2', 'n3']);
-    await openDemo(page, await start(cluster));
-    await goTo(page, 'placement');
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('2,001 streams on 9 servers', {
-      timeout: 20_000,
-    });
+test('PNG and CSV exports contain all rows, and names cannot become formulas', async ({ page, start }) => {
+  const cluster = generateCluster({ servers: 9, streams: 2_000, accounts: 20, r3Share: 1 });
+  addStream(cluster, 'ACC1', '=cmd()', ['n1', 'n2', 'n3']);
+  await openDemo(page, await start(cluster));
+  await goTo(page, 'placement');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('2,001 streams on 9 servers', {
+    timeout: 20_000,
+  });
 
-    const csv = (await readFile(await download(page, 'CSV'), 'utf8')).split('\r\n');
-    expect(csv).toHaveLength(2_001 + 2);
-    expect(csv.find((line) => line.includes('cmd()'))).toMatch(/^ACC1,'=cmd\(\),.*,leader,follower,follower,/);
+  const csv = (await readFile(await download(page, 'CSV'), 'utf8')).split('\r\n');
+  expect(csv).toHaveLength(2_001 + 2);
+  expect(csv.find((line) => line.includes('cmd()'))).toMatch(/^ACC1,'=cmd\(\),.*,leader,follower,follower,/);
 
-    const png = await readFile(await download(page, 'PNG'));
-    const { width, height, colours } = await page.evaluate(
-      async (data) => {
-        const bitmap = await createImageBitmap(new Blob([new Uint8Array(data)], { type: 'image/png' }));
-        const context = Object.assign(document.createElement('canvas'), {
-          width: bitmap.width,
-          height: bitmap.height,
-        }).getContext('2d')!;
-        context.drawImage(bitmap, 0, 0);
-        const bottom = context.getImageData(0, bitmap.height - 40, bitmap.width, 40);
-        return {
-          width: bitmap.width,
-          height: bitmap.height,
-          colours: new Set(new Uint32Array(bottom.data.buffer)).size,
-        };
-      },
-      [...png],
-    );
-    expect(width).toBeGreaterThan(600);
-    // Rows are scaled down so that the last ones still fit.
-    expect(height).toBeLessThanOrEqual(16_000);
-    expect(height).toBeGreaterThan(2_001);
-    expect(colours).toBeGreaterThan(2);
-  },
-);
+  const png = await readFile(await download(page, 'PNG'));
+  const { width, height, colours } = await page.evaluate(
+    async (data) => {
+      const bitmap = await createImageBitmap(new Blob([new Uint8Array(data)], { type: 'image/png' }));
+      const context = Object.assign(document.createElement('canvas'), {
+        width: bitmap.width,
+        height: bitmap.height,
+      }).getContext('2d')!;
+      context.drawImage(bitmap, 0, 0);
+      const bottom = context.getImageData(0, bitmap.height - 40, bitmap.width, 40);
+      return {
+        width: bitmap.width,
+        height: bitmap.height,
+        colours: new Set(new Uint32Array(bottom.data.buffer)).size,
+      };
+    },
+    [...png],
+  );
+  expect(width).toBeGreaterThan(600);
+  // Rows are scaled down so that the last ones still fit.
+  expect(height).toBeLessThanOrEqual(16_000);
+  expect(height).toBeGreaterThan(2_001);
+  expect(colours).toBeGreaterThan(2);
+});
 
 test('a stream can be expanded to show its consumers’ replicas', { tag: '@verify' }, async ({ page, start }) => {
   await openHealthy(page, await start(demoCluster()), 'placement');

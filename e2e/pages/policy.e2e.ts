@@ -2,7 +2,6 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { demoAddress, goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
-import { pageOnly } from '#e2e/support/mode.ts';
 import { expect, test } from './test.ts';
 
 test('the built app runs without Content Security Policy violations', async ({ page, start }) => {
@@ -20,64 +19,56 @@ test('the built app runs without Content Security Policy violations', async ({ p
 });
 
 for (const file of ['index.html', 'wall.html', 'embed.html']) {
-  test(
-    `${file} enforces Trusted Types even if the web server sends no policy`,
-    pageOnly('a static web server'),
-    async ({ page, start }) => {
-      const address = `${(await start()).url}/${file}`;
-      await page.route(address, async (route) => {
-        await route.fulfill({ contentType: 'text/html', body: await (await route.fetch()).body() });
-      });
-      const response = await page.goto(address);
-      expect(response?.headers()).not.toHaveProperty('content-security-policy');
-      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-      const written = page.evaluate(() => new DOMParser().parseFromString('<b>text</b>', 'text/html').title);
-      await expect(written).rejects.toThrow('TrustedHTML');
-    },
-  );
+  test(`${file} enforces Trusted Types even if the web server sends no policy`, async ({ page, start }) => {
+    const address = `${(await start()).url}/${file}`;
+    await page.route(address, async (route) => {
+      await route.fulfill({ contentType: 'text/html', body: await (await route.fetch()).body() });
+    });
+    const response = await page.goto(address);
+    expect(response?.headers()).not.toHaveProperty('content-security-policy');
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    const written = page.evaluate(() => new DOMParser().parseFromString('<b>text</b>', 'text/html').title);
+    await expect(written).rejects.toThrow('TrustedHTML');
+  });
 }
 
-test(
-  'eval and cross-origin fetch are blocked in the background worker',
-  pageOnly('the background worker'),
-  async ({ page, start }) => {
-    await openDemo(page, await start());
-    const engine = page.workers().find((worker) => worker.url().includes('engine-full'))!;
-    // Runs in a separate task, because code that Playwright evaluates directly is exempt from the policy.
-    const evaluated = await engine.evaluate(
-      () =>
-        new Promise<string>((resolve) => {
-          setTimeout(() => {
-            try {
-              // oxlint-disable-next-line no-eval -- the test checks that eval is blocked
-              resolve(String((0, eval)('1 + 1')));
-            } catch (error) {
-              resolve(error instanceof Error ? error.name : 'thrown');
-            }
-          });
-        }),
-    );
-    expect(evaluated).toBe('EvalError');
+test('eval and cross-origin fetch are blocked in the background worker', async ({ page, start }) => {
+  await openDemo(page, await start());
+  const engine = page.workers().find((worker) => worker.url().includes('engine-full'))!;
+  // Runs in a separate task, because code that Playwright evaluates directly is exempt from the policy.
+  const evaluated = await engine.evaluate(
+    () =>
+      new Promise<string>((resolve) => {
+        setTimeout(() => {
+          try {
+            // oxlint-disable-next-line no-eval -- the test checks that eval is blocked
+            resolve(String((0, eval)('1 + 1')));
+          } catch (error) {
+            resolve(error instanceof Error ? error.name : 'thrown');
+          }
+        });
+      }),
+  );
+  expect(evaluated).toBe('EvalError');
 
-    // Allows any origin, like a server's monitoring port, so only the policy can block the request.
-    const foreign = createServer((_request, response) => {
-      response.setHeader('Access-Control-Allow-Origin', '*').end('{}');
-    });
-    await new Promise<void>((resolve) => foreign.listen(0, '127.0.0.1', resolve));
-    const url = `http://127.0.0.1:${String((foreign.address() as AddressInfo).port)}/varz`;
-    expect((await page.request.get(url)).ok()).toBe(true);
-    const fetched = await engine.evaluate(
-      (address) =>
-        fetch(address).then(
-          () => 'answered',
-          () => 'refused',
-        ),
-      url,
-    );
-    foreign.close();
-    expect(fetched).toBe('refused');
-  },
-);
+  // Allows any origin, like a server's monitoring port, so only the policy can block the request.
+  const foreign = createServer((_request, response) => {
+    response.setHeader('Access-Control-Allow-Origin', '*').end('{}');
+  });
+  await new Promise<void>((resolve) => foreign.listen(0, '127.0.0.1', resolve));
+  const url = `http://127.0.0.1:${String((foreign.address() as AddressInfo).port)}/varz`;
+  expect((await page.request.get(url)).ok()).toBe(true);
+  const fetched = await engine.evaluate(
+    (address) =>
+      fetch(address).then(
+        () => 'answered',
+        () => 'refused',
+      ),
+    url,
+  );
+  foreign.close();
+  expect(fetched).toBe('refused');
+});
 
 test('the demo code is removed from the URL immediately and never appears in a request URL', async ({
   page,
@@ -95,17 +86,13 @@ test('the demo code is removed from the URL immediately and never appears in a r
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 });
 
-test(
-  'reopening the demo URL in the same tab offers both users again and removes the code',
-  pageOnly('the connect page'),
-  async ({ page, start }) => {
-    const world = await start();
-    await openDemo(page, world, 'observer');
-    const { hash } = new URL(world.demoUrl);
-    await page.evaluate((code) => {
-      location.hash = code;
-    }, hash);
-    await expect(page.getByRole('button', { name: 'Open as admin' })).toBeVisible();
-    expect(page.url()).not.toContain(hash);
-  },
-);
+test('reopening the demo URL in the same tab offers both users again and removes the code', async ({ page, start }) => {
+  const world = await start();
+  await openDemo(page, world, 'observer');
+  const { hash } = new URL(world.demoUrl);
+  await page.evaluate((code) => {
+    location.hash = code;
+  }, hash);
+  await expect(page.getByRole('button', { name: 'Open as admin' })).toBeVisible();
+  expect(page.url()).not.toContain(hash);
+});

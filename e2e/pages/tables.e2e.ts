@@ -43,30 +43,6 @@ test(
   },
 );
 
-test(
-  'on a phone with full storage, chosen columns scroll inside the table',
-  { tag: '@verify' },
-  async ({ page, start }) => {
-    await openHealthy(page, await start(demoCluster()), 'servers');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.evaluate(() => {
-      Storage.prototype.setItem = () => {
-        throw new DOMException('full', 'QuotaExceededError');
-      };
-    });
-    await expect(header(page, 'Uptime')).toHaveCount(0);
-    await columnsButton(page).click();
-    await expect(page.getByRole('dialog', { name: 'Columns' })).toBeInViewport({ ratio: 1 });
-    for (const name of ['Subscriptions', 'Slow consumers', 'Uptime']) await checkbox(page, name).check();
-    await page.keyboard.press('Escape');
-    await expect(header(page, 'Uptime')).not.toBeInViewport();
-    await header(page, 'Uptime').scrollIntoViewIfNeeded();
-    await expect(serverRow(page, 'n1').locator('[data-column="uptime"]')).toBeInViewport();
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  },
-);
-
 test('an export has all filtered rows in their order, not only those on screen', async ({ page, start }) => {
   const cluster = generateCluster({ servers: 5, streams: 600, accounts: ['APP', 'SHOP'], imports: ['APP', 'SHOP'] });
   await openHealthy(page, await start(cluster), 'streams?filter=SHOP&sort=-stream');

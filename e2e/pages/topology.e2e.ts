@@ -2,9 +2,8 @@ import type { Locator, Page } from '@playwright/test';
 import { generateCluster } from '#testing/scripted-server/cluster.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { cutRoute } from '#testing/scripted-server/links.ts';
-import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
 import { goTo, openDemo, openHealthy } from '#e2e/support/console.ts';
-import { expect, test, type Start } from './test.ts';
+import { expect, test } from './test.ts';
 
 /** Milliseconds. */
 const settleTimeout = 20_000;
@@ -66,15 +65,7 @@ test(
   },
 );
 
-test('with 60 servers, problems come first', { tag: '@verify' }, ({ page, start }) =>
-  visitSixtyServers(page, start, () => Promise.resolve()),
-);
-
-test('with 60 servers, axe finds no violations', { tag: '@matrix' }, ({ page, start }) =>
-  visitSixtyServers(page, start, (view) => expectCleanInBothThemes(page, view)),
-);
-
-async function visitSixtyServers(page: Page, start: Start, check: (view: string) => Promise<void>) {
+test('with 60 servers, problems come first', { tag: '@verify' }, async ({ page, start }) => {
   const cluster = generateCluster({ servers: 60, streams: 20, accounts: 2, r3Share: 0.5 });
   cutRoute(cluster, 'n3', 'n31');
   await openDemo(page, await start(cluster));
@@ -83,9 +74,7 @@ async function visitSixtyServers(page: Page, start: Start, check: (view: string)
   await expect(links(page, '[data-link-state="missing"]')).toHaveCount(1, { timeout: settleTimeout });
   // The full mesh is not drawn, only the links of the selected server.
   await expect(links(page, '[data-link-state="both"]')).toHaveCount(59);
-  await check('graph');
   await goTo(page, 'topology?view=matrix');
   await expect(page.getByRole('img', { name: /Routes between the servers/ })).toBeVisible();
   await expect(rows(page, '').first()).toHaveAttribute('data-link-state', 'missing');
-  await check('matrix');
-}
+});

@@ -1,7 +1,6 @@
 import { servePages } from '#scripts/serve/page-server.ts';
 import { demoBuild } from '#scripts/setup/build.ts';
 import { generateCluster } from '#testing/scripted-server/cluster.ts';
-import { pageOnly } from '#e2e/support/mode.ts';
 import { scriptedLogin } from '#e2e/support/scripted.ts';
 import { startService } from '#e2e/support/service.ts';
 import { healthy, typeLogin, watchWall } from '#e2e/support/wall-watch.ts';
@@ -10,9 +9,8 @@ import { expect, test } from './test.ts';
 
 const small = (now = Date.now) => generateCluster({ servers: 3, streams: 2, accounts: 1, r3Share: 1, now });
 const asObserver = { account: 'MON' };
-const own = (...tags: string[]) => pageOnly('it chooses the home of the engine itself', ...tags);
 
-test('a wall takes its settings from its address, and starts again unattended', own(), async ({ page, start }) => {
+test('a wall takes its settings from its address, and starts again unattended', async ({ page, start }) => {
   const cluster = small(() => Date.now() + 3_600_000);
   const { url, server } = await start(cluster, asObserver);
   const wall = await watchWall(page);
@@ -34,7 +32,7 @@ test('a wall takes its settings from its address, and starts again unattended', 
   expect(await stored()).not.toContain('conclave.wall.');
 });
 
-test('a wall offers no system user, and signs one out', own(), async ({ page, start }) => {
+test('a wall offers no system user, and signs one out', async ({ page, start }) => {
   const { demoUrl, server } = await start(small());
   await page.goto(demoUrl.replace('/#', '/wall.html#'));
   await expect(page.getByRole('button', { name: /^Open as/ })).toHaveText(['Open as observer']);
@@ -44,7 +42,7 @@ test('a wall offers no system user, and signs one out', own(), async ({ page, st
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('conclave.wall.');
 });
 
-test('a wall waits for a cluster that is down at its start', own('@verify'), async ({ page, start }) => {
+test('a wall waits for a cluster that is down at its start', { tag: '@verify' }, async ({ page, start }) => {
   const cluster = Object.assign(small(), { version: '2.11.5' });
   const { url, server } = await start(cluster, asObserver);
   const wall = await watchWall(page);
@@ -57,28 +55,32 @@ test('a wall waits for a cluster that is down at its start', own('@verify'), asy
   await wall.step('no responses', () => server.switches.silent.push('>'), /^(late|stale)/);
 });
 
-test('a wall that starts without a network says so, and leaves the console alone', own('@verify'), async ({ page }) => {
-  const options = { root: demoBuild.directory, wsOrigins: [] };
-  let pages = await servePages(options);
-  try {
-    const address = `${pages.url}/wall.html?lang=zh-CN`;
-    const wall = await watchWall(page);
-    await page.goto(address);
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
-    await page.goto(pages.url);
-    expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
-    expect(await page.evaluate(() => caches.keys())).toEqual([]);
-    await pages.close();
-    await wall.step('no network', () => page.goto(address), /^none \| 非实时 此屏幕无法连接 127\.0\.0\.1/);
-    pages = await servePages({ ...options, port: pages.port });
-    await expect(page.getByText('请以观察者身份登录此大屏')).toBeVisible();
-    await expect(page).toHaveURL(address);
-  } finally {
-    await pages.close();
-  }
-});
+test(
+  'a wall that starts without a network says so, and leaves the console alone',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const options = { root: demoBuild.directory, wsOrigins: [] };
+    let pages = await servePages(options);
+    try {
+      const address = `${pages.url}/wall.html?lang=zh-CN`;
+      const wall = await watchWall(page);
+      await page.goto(address);
+      await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
+      await page.goto(pages.url);
+      expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
+      expect(await page.evaluate(() => caches.keys())).toEqual([]);
+      await pages.close();
+      await wall.step('no network', () => page.goto(address), /^none \| 非实时 此屏幕无法连接 127\.0\.0\.1/);
+      pages = await servePages({ ...options, port: pages.port });
+      await expect(page.getByText('请以观察者身份登录此大屏')).toBeVisible();
+      await expect(page).toHaveURL(address);
+    } finally {
+      await pages.close();
+    }
+  },
+);
 
-test('a wall says why the service does not let it in', own(), async ({ page, browser, start }) => {
+test('a wall says why the service does not let it in', async ({ page, browser, start }) => {
   const service = await startService((await start(small())).serviceOptions('admin'));
   const listed = await createWall(service, { query: 'pages=verdict' });
   const wall = await watchWall(page);
@@ -92,7 +94,7 @@ test('a wall says why the service does not let it in', own(), async ({ page, bro
   await wall.step('revoke', () => listed.revoke(), /^none \| This wall was revoked/);
 });
 
-test('a page of the console on a wall is marked when it is not live', own('@verify'), async ({ page, start }) => {
+test('a page of the console on a wall is marked when it is not live', { tag: '@verify' }, async ({ page, start }) => {
   const { url, server } = await start(small());
   await page.goto(`${url}/wall.html#/c/C1/servers`);
   await typeLogin(page, server.urls, scriptedLogin);

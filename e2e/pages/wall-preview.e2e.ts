@@ -1,6 +1,5 @@
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { goTo, openDemo } from '#e2e/support/console.ts';
-import { pageOnly } from '#e2e/support/mode.ts';
 import { expect, test } from './test.ts';
 
 test.use({ colorScheme: 'dark', timezoneId: 'UTC' });
@@ -50,16 +49,12 @@ test('the preview is the live wall with its own settings, under the strict polic
   expect(complaints).toEqual([]);
 });
 
-test(
-  'without a service, the page composes an address',
-  pageOnly('the service creates walls', '@verify'),
-  async ({ page, start }) => {
-    const world = await start();
-    await openDemo(page, world, 'observer');
-    await goTo(page, 'walls');
-    await page.getByLabel('Time per page').selectOption('30 s');
-    const address = page.getByTestId('wall-address');
-    await expect(address.getByRole('group')).toHaveText(`${world.url}/wall.html?rotate=30s`);
-    await expect(address).toContainText('as an observer');
-  },
-);
+test('without a service, the page composes an address', { tag: '@verify' }, async ({ page, start }) => {
+  const world = await start();
+  await openDemo(page, world, 'observer');
+  await goTo(page, 'walls');
+  await page.getByLabel('Time per page').selectOption('30 s');
+  const address = page.getByTestId('wall-address');
+  await expect(address.getByRole('group')).toHaveText(`${world.url}/wall.html?rotate=30s`);
+  await expect(address).toContainText('as an observer');
+});

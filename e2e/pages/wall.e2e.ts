@@ -34,7 +34,7 @@ async function expectReadable(page: Page, what: string) {
 
 test(
   'every page is readable on every screen, and the pages take turns',
-  { tag: '@screens' },
+  { tag: '@verify' },
   async ({ page, start }) => {
     const wall = page.getByTestId('wall');
     await openWall(page, await start(demoCluster()), 'pages=verdict');

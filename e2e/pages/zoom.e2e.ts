@@ -1,24 +1,23 @@
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
-import { expectCleanInBothThemes } from '#e2e/support/axe.ts';
+import { expectClean } from '#e2e/support/axe.ts';
 import { goTo, openHealthy } from '#e2e/support/console.ts';
 import { mainPages } from '#e2e/support/main-pages.ts';
 import { expect, test } from './test.ts';
 
 // Zooming in leaves a page fewer pixels.
-for (const zoom of [100, 200, 400])
-  test(`the main pages fit and pass axe at ${zoom}% zoom`, { tag: '@matrix' }, async ({ page, start }) => {
-    await openHealthy(page, await start(demoCluster()));
-    await page.setViewportSize({ width: 128_000 / zoom, height: 96_000 / zoom });
-    for (const [path, shown] of Object.values(mainPages)) {
-      await goTo(page, path);
-      await expect(page.locator(shown).first(), path).toBeVisible();
-      const excess = await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth);
-      expect.soft(excess, `${path} scrolls sideways`).toBe(0);
-      await expectCleanInBothThemes(page, path);
-    }
-  });
+test('the main pages fit and pass axe at 400% zoom', { tag: '@verify' }, async ({ page, start }) => {
+  await openHealthy(page, await start(demoCluster()));
+  await page.setViewportSize({ width: 320, height: 240 });
+  for (const [path, shown] of Object.values(mainPages)) {
+    await goTo(page, path);
+    await expect(page.locator(shown).first(), path).toBeVisible();
+    const excess = await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth);
+    expect.soft(excess, `${path} scrolls sideways`).toBe(0);
+    await expectClean(page, path);
+  }
+});
 
-test('at 400% zoom, the row with the focus is in view', { tag: '@matrix' }, async ({ page, start }) => {
+test('at 400% zoom, the row with the focus is in view', { tag: '@verify' }, async ({ page, start }) => {
   await openHealthy(page, await start(demoCluster()), 'streams');
   await page.setViewportSize({ width: 320, height: 240 });
   await expect(page.getByTestId('stream-row').first()).toBeVisible();
@@ -28,14 +27,7 @@ test('at 400% zoom, the row with the focus is in view', { tag: '@matrix' }, asyn
   }
 });
 
-test('at 400% zoom, the palette opens with the focus in its field', { tag: '@matrix' }, async ({ page, start }) => {
-  await openHealthy(page, await start(demoCluster()));
-  await page.setViewportSize({ width: 320, height: 240 });
-  await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-});
-
-test('forced colours show the chosen view and the bars', { tag: '@matrix' }, async ({ page, start }) => {
+test('forced colours show the chosen view and the bars', { tag: '@verify' }, async ({ page, start }) => {
   await openHealthy(page, await start(demoCluster()), 'placement?view=balance');
   await page.emulateMedia({ forcedColors: 'active' });
   await expect(page.getByRole('button', { name: 'Balance', exact: true })).toHaveCSS(

@@ -1,7 +1,6 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from '@playwright/test';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { realisticName, realisticServers } from '#scripts/demo/realistic.ts';
-import { isServiceMode } from './mode.ts';
 import { sharedService, type TestServiceOptions } from './service.ts';
 
 type DemoRole = 'admin' | 'observer';
@@ -12,6 +11,9 @@ export interface Demo {
   readonly demoUrl: string;
   serviceOptions(role: DemoRole): TestServiceOptions;
 }
+
+/** Whether the running test reaches its cluster through the service, as a `@journey` does the second time. */
+export const isServiceMode = () => test.info().project.name === 'journeys';
 
 /** The address to open. In page-only mode, the role is chosen on the page that it leads to. */
 export async function demoAddress(world: Demo, role: DemoRole = 'admin'): Promise<string> {

@@ -1,8 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import type { Credentials } from '#domain/session/access/credentials.ts';
 import { waitForOverview } from './console.ts';
-import { isServiceMode } from './mode.ts';
-import { sharedService } from './service.ts';
 import type { World } from './world.ts';
 
 /** Narrows credentials to a user and password, or throws. */
@@ -18,21 +16,15 @@ interface LogInOptions {
   readonly config?: object;
 }
 
-/** Signs in as a system account user: on the connect page, or by starting the service. */
+/** Signs in as a system account user on the connect page. */
 export async function logIn(page: Page, world: World, login: Credentials, { urls, config }: LogInOptions = {}) {
   const { user, password } = passwordOf(login);
-  if (isServiceMode()) {
-    const usual = world.serviceOptions('admin');
-    const service = await sharedService({ ...usual, urls: urls ?? usual.urls, login: { user, password }, config });
-    await page.goto(service.address);
-  } else {
-    if (config !== undefined) await page.route('**/config.json', (route) => route.fulfill({ json: config }));
-    await page.goto(world.url);
-    await page.getByLabel('Servers').fill((urls ?? world.cluster.servers.map(({ wsUrl }) => wsUrl)).join('\n'));
-    await page.getByLabel('User', { exact: true }).fill(user);
-    await page.getByLabel('Password').fill(password);
-    await page.getByRole('button', { name: 'Connect' }).click();
-  }
+  if (config !== undefined) await page.route('**/config.json', (route) => route.fulfill({ json: config }));
+  await page.goto(world.url);
+  await page.getByLabel('Servers').fill((urls ?? world.cluster.servers.map(({ wsUrl }) => wsUrl)).join('\n'));
+  await page.getByLabel('User', { exact: true }).fill(user);
+  await page.getByLabel('Password').fill(password);
+  await page.getByRole('button', { name: 'Connect' }).click();
   await waitForOverview(page);
 }
 

@@ -75,7 +75,7 @@ export interface Targets {
   readonly login: { readonly account: string; readonly user: string; readonly password: string };
 }
 
-export const downloadIn = (update: unknown) => /blobs\/[0-9a-f]+/.exec(inspect(update, { depth: 5 }))?.[0];
+const downloadIn = (update: unknown) => /blobs\/[0-9a-f]+/.exec(inspect(update, { depth: 5 }))?.[0];
 
 /** Starts a backup, and returns the address of its file. */
 export async function backUp(page: Visitor, stream: string): Promise<string> {
