@@ -192,7 +192,7 @@ describe('a parent killed by SIGKILL', () => {
     const parent = spawn(process.execPath, ['--input-type=module', '-e', program], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    const [dir] = await once(createInterface(parent.stdout), 'line');
+    const [dir] = (await once(createInterface(parent.stdout), 'line')) as [string];
     const processes = readState(stateFile(dir))?.servers.flatMap((server) => server.process ?? []) ?? [];
     expect(processes.map(isRunning)).toEqual([true, true]);
     return { dir, processes, kill: () => parent.kill('SIGKILL') };

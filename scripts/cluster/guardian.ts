@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 import { isRunning, signalProcess, type ProcessIdentity } from './process.ts';
 import { readState, stateFile } from './state.ts';
 import { waitFor, within } from './wait.ts';
@@ -27,7 +27,7 @@ export function startGuardian(folder: string, onEnd: 'keep' | 'remove'): Guardia
   const exited = once(guard, 'exit');
   guard.stdin.on('error', () => {}); // the guardian has already exited
   guard.unref();
-  (guard.stdin as Socket).unref();
+  if (guard.stdin instanceof Socket) guard.stdin.unref();
   return {
     pid: guard.pid,
     watch: (processes) => void guard.stdin.write(`${JSON.stringify(processes)}\n`),

@@ -6,7 +6,7 @@ import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { startCluster, type Cluster } from './cluster.ts';
-import type { Routez } from './monitoring.ts';
+import type { Routez, Varz } from './monitoring.ts';
 import { ServerProcess } from './server-process.ts';
 import { waitFor } from './wait.ts';
 
@@ -52,9 +52,9 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
   const connectionsSeenUntilHealthy = async (name: string) => {
     const monitor = vi.spyOn(ServerProcess.prototype, 'monitor');
     await cluster.waitUntilHealthy();
-    const replies = monitor.mock.settledResults.map(({ value }) => value);
+    const replies = monitor.mock.settledResults.map(({ value }) => value as Partial<Routez & Varz> | undefined);
     monitor.mockRestore();
-    return replies.filter((reply) => reply?.routes && reply.server_name === name).map(({ routes }) => routes.length);
+    return replies.flatMap((reply) => (reply?.routes && reply.server_name === name ? reply.routes.length : []));
   };
 
   test('a cut route is missing at both ends, even after a server restarts and redials', async () => {
@@ -94,11 +94,11 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
   test('the advertised address has no listener, so servers stop dialling it', async () => {
     const config = readFileSync(cluster.server('n1').configPath, 'utf8');
     const port = Number(/advertise: "127\.0\.0\.1:(\d+)"/.exec(config)?.[1]);
-    const [error] = await once(connect({ host: '127.0.0.1', port }), 'error');
-    expect(error).toMatchObject({ code: 'ECONNREFUSED' });
+    const errors: unknown[] = await once(connect({ host: '127.0.0.1', port }), 'error');
+    expect(errors).toMatchObject([{ code: 'ECONNREFUSED' }]);
   });
 
-  test('cutting a route that does not exist is rejected', async () => {
+  test('cutting a route that does not exist is rejected', () => {
     expect(() => cluster.cutRoute('n1', 'n9')).toThrow('there is no server n9');
     expect(() => cluster.cutRoute('n1', 'n1')).toThrow('no route joins n1 and n1');
   });

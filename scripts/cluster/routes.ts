@@ -28,7 +28,9 @@ export class SeparateRoutes {
    * @param others all servers in its cluster, including this one
    */
   async of(server: Server, others: readonly Server[]): Promise<RouteAddresses> {
-    const ports = others.map((other) => (other === server ? other.ports.route : this.#relay(server, other).port));
+    const ports = others.map((other) =>
+      other === server ? Promise.resolve(other.ports.route) : this.#relay(server, other).port,
+    );
     const urls = (await Promise.all(ports)).map((port) => `nats://${addressOf(port)}`);
     return { advertise: addressOf(await this.#nobody), urls };
   }

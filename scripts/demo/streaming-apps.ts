@@ -1,4 +1,5 @@
-import { closeClient, connectClient, subscribe, type Stan } from '#scripts/streaming/connection.ts';
+import type { Stan } from 'node-nats-streaming';
+import { closeClient, connectClient, subscribe } from '#scripts/streaming/connection.ts';
 import type { StreamingServers } from '#scripts/streaming/system.ts';
 import { eventOf, type DemoSystem } from './streaming-assets.ts';
 

@@ -25,6 +25,8 @@ type DemoHandler = (
   path: string,
 ) => Promise<void>;
 
+type Answer = { json: object } | { status: number; text: string };
+
 /**
  * Wrong codes after which all requests are refused. 128 bits cannot be guessed, but there is no reason to allow
  * attempts.
@@ -41,31 +43,35 @@ export const demoPaths = [credentialsPath, '/demo/panel'];
  */
 export function demoRequests(demo: Demo): DemoHandler {
   let wrongCodes = 0;
-  return async (request, response, origins, path) => {
-    if (request.method !== 'POST') return end(response, 405, 'Only POST is allowed.');
+  async function answer(request: IncomingMessage, origins: readonly string[], path: string): Promise<Answer> {
+    if (request.method !== 'POST') return { status: 405, text: 'Only POST is allowed.' };
     if (!origins.includes(request.headers.origin ?? ''))
-      return end(response, 403, 'Only same-origin requests are allowed.');
-    if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return end(response, 415, 'JSON only.');
+      return { status: 403, text: 'Only same-origin requests are allowed.' };
+    if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return { status: 415, text: 'JSON only.' };
     let body = '';
     request.setEncoding('utf8');
     for await (const chunk of request) {
       body += String(chunk);
-      if (body.length > maxBodyBytes) return end(response, 413, 'The request is too long.');
+      if (body.length > maxBodyBytes) return { status: 413, text: 'The request is too long.' };
     }
-    if (wrongCodes >= maxWrongCodes) return end(response, 429, 'Too many wrong codes. Start the demo again.');
+    if (wrongCodes >= maxWrongCodes) return { status: 429, text: 'Too many wrong codes. Start the demo again.' };
     const { code, command } = fieldsOf(body);
     if (!isCode(code, demo.code)) {
       wrongCodes += 1;
-      return end(response, 403, 'This is not the code of the running demo. Use the URL that it printed last.');
+      return { status: 403, text: 'This is not the code of the running demo. Use the URL that it printed last.' };
     }
-    if (path === credentialsPath)
-      return sendJson(response, { ...demo.credentials(), ...(demo.panel && { hasPanel: true }) });
-    if (demo.panel === undefined) return end(response, 404, 'This demo has no panel.');
+    if (path === credentialsPath) return { json: { ...demo.credentials(), ...(demo.panel && { hasPanel: true }) } };
+    if (demo.panel === undefined) return { status: 404, text: 'This demo has no panel.' };
     try {
-      sendJson(response, await demo.panel(command));
+      return { json: await demo.panel(command) };
     } catch (error) {
-      end(response, 409, error instanceof Error ? error.message : String(error));
+      return { status: 409, text: error instanceof Error ? error.message : String(error) };
     }
+  }
+  return async (request, response, origins, path) => {
+    const reply = await answer(request, origins, path);
+    if ('json' in reply) sendJson(response, reply.json);
+    else end(response, reply.status, reply.text);
   };
 }
 

@@ -128,7 +128,7 @@ describe("the demo's panel", () => {
     expect(await post({ code, command: 'possible' })).toMatchObject({ status: 200, body: '{"command":"possible"}' });
     expect(await post({ code, command: 'impossible' })).toMatchObject({
       status: 409,
-      body: expect.stringContaining('n3 is frozen'),
+      body: expect.stringContaining('n3 is frozen') as unknown,
     });
   });
 
@@ -183,7 +183,7 @@ describe("the demo's credentials", () => {
     const headers = { ...json, origin: early.url };
     const asked = { method: 'POST', headers, body: JSON.stringify({ code }), port: early.port };
     const reply = await ask('/demo/credentials', asked);
-    expect(reply).toMatchObject({ status: 500, body: expect.not.stringContaining('no cluster yet') });
+    expect(reply).toMatchObject({ status: 500, body: expect.not.stringContaining('no cluster yet') as unknown });
     expect((await ask('/', { port: early.port })).status).toBe(200);
     expect(told).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ message: 'no cluster yet' }));
     told.mockRestore();

@@ -66,24 +66,20 @@ export async function servePages(options: PageServerOptions): Promise<PageServer
 
   async function answer(request: IncomingMessage, response: ServerResponse) {
     const port = (server.address() as AddressInfo).port;
-    const origins = [`127.0.0.1:${port}`, `localhost:${port}`];
+    const hosts = [`127.0.0.1:${port}`, `localhost:${port}`];
+    const origins = hosts.map((host) => `http://${host}`);
     const path = targetOf(request)?.pathname;
     const headers = securityHeaders({ wsOrigins, ...originsIn(files.get(configPath)) }, path);
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
 
-    if (!origins.includes(request.headers.host ?? '')) return end(response, 421, 'This server only serves 127.0.0.1.');
-    if (path === undefined) return end(response, 400, 'Invalid URL.');
-    if (demoPaths.includes(path) && answerDemo !== undefined) {
-      return answerDemo(
-        request,
-        response,
-        origins.map((host) => `http://${host}`),
-        path,
-      );
+    if (!hosts.includes(request.headers.host ?? '')) end(response, 421, 'This server only serves 127.0.0.1.');
+    else if (path === undefined) end(response, 400, 'Invalid URL.');
+    else if (demoPaths.includes(path) && answerDemo !== undefined) await answerDemo(request, response, origins, path);
+    else {
+      // On loopback, compression costs more time than it saves.
+      delete request.headers['accept-encoding'];
+      sendFile(files, path, request, response);
     }
-    // On loopback, compression costs more time than it saves.
-    delete request.headers['accept-encoding'];
-    sendFile(files, path, request, response);
   }
 
   await once(server.listen(options.port ?? 0, '127.0.0.1'), 'listening');

@@ -44,10 +44,16 @@ export function sendFile(
   request: IncomingMessage,
   response: ServerResponse,
 ): void {
-  if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is allowed.');
+  if (request.method !== 'GET' && request.method !== 'HEAD') {
+    end(response, 405, 'Only GET is allowed.');
+    return;
+  }
   const name = path === '/' ? '/index.html' : path;
   let body = files.get(name);
-  if (body === undefined) return end(response, 404, 'There is no such file.');
+  if (body === undefined) {
+    end(response, 404, 'There is no such file.');
+    return;
+  }
   response.setHeader('Content-Type', types[extname(name)] ?? 'application/octet-stream');
   response.setHeader('Cache-Control', name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache');
   if (compressible.has(extname(name))) {
