@@ -24,7 +24,7 @@ export async function startNetwork(): Promise<Network> {
   const server = createServer((browser) => {
     keep(browser).once('data', () => {
       browser.write(Uint8Array.of(5, 0));
-      browser.once('data', (request) => {
+      browser.once('data', (request: Buffer) => {
         if (isCut) return;
         const target = keep(connect(request.readUInt16BE(request.length - 2), '127.0.0.1'));
         target.once('connect', () => browser.write(Uint8Array.of(5, 0, 0, 1, 0, 0, 0, 0, 0, 0)));
