@@ -54,7 +54,7 @@ describe('retrying until there is a response', () => {
     const last = natsError('503');
     const { ask } = asked([last]);
     await expect(askUntilAnswered('a stream', () => ask().then(() => Promise.reject(last)), 0)).rejects.toMatchObject({
-      message: expect.stringContaining('a stream'),
+      message: expect.stringContaining('a stream') as string,
       cause: last,
     });
   });

@@ -4,7 +4,6 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { askDemo, describeStatus, takeDemo } from './control.ts';
 
@@ -33,7 +32,7 @@ async function start() {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   started.push(child);
-  const [line] = await once(createInterface(child.stdout as Readable), 'line');
+  const [line] = (await once(createInterface(child.stdout), 'line')) as [string];
   return { child, number: Number(line) };
 }
 

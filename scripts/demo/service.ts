@@ -70,12 +70,16 @@ export class DemoService {
   async stop(): Promise<void> {
     this.#startAgain = undefined;
     await this.#restarts;
+    await this.#stopProcess();
+  }
+
+  async #stopProcess() {
     await this.#running?.stop();
+    this.#running = undefined;
   }
 
   async #restart() {
-    await this.#running?.stop();
-    this.#running = undefined;
+    await this.#stopProcess();
     const report = await this.#startAgain?.();
     if (report !== undefined)
       console.log(this.#running === undefined ? report : 'The service was built and started again.');

@@ -24,7 +24,7 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
   afterAll(() => lab.dispose());
 
   async function firstSequenceOn(server: string, stream: string) {
-    const { account_details } = (await lab.clusters.home.monitor(server, '/jsz?streams=true')) as unknown as Jsz;
+    const { account_details } = (await lab.clusters.home.monitor(server, '/jsz?streams=true')) as Jsz;
     const streams = account_details.flatMap(({ stream_detail = [] }) => stream_detail);
     return streams.find(({ name }) => name === stream)?.state.first_seq;
   }
