@@ -10,19 +10,11 @@ import { waitFor } from '#scripts/cluster/wait.ts';
 export interface UnwatchedPage {
   /** Runs a function in the page. It can use nothing from around it. */
   run<Args extends readonly string[], Value>(act: (...args: Args) => Promise<Value>, ...args: Args): Promise<Value>;
-  /** Presses and releases the key of one character. */
-  type(character: string): Promise<void>;
-  /** Resolves with Chromium's trace of these categories while `act` ran. */
-  trace(categories: readonly string[], act: () => Promise<void>): Promise<Buffer>;
-  /** Attaches Playwright again while `use` runs. */
-  watch(use: (page: Page) => Promise<void>): Promise<void>;
   close(): Promise<void>;
 }
 
 interface DevToolsMessage {
   readonly id?: number;
-  readonly method?: string;
-  readonly params?: { readonly value?: readonly unknown[] };
   readonly result?: { readonly result?: { readonly value: unknown }; readonly exceptionDetails?: unknown };
   readonly error?: unknown;
 }
@@ -46,19 +38,12 @@ export async function openUnwatched(prepare: (page: Page) => Promise<void>): Pro
   };
   try {
     const host = await hostOf(join(profile, 'DevToolsActivePort'));
-    const watch = (use: (page: Page) => Promise<void>) => attached(host, use).then(() => undefined);
     const socket = new WebSocket(`ws://${host}/devtools/page/${await attached(host, prepare)}`);
     await once(socket, 'open');
     // The end of the browser resets the connection.
     socket.on('error', () => undefined);
     return {
       run: (act, ...values) => evaluate(socket, `(${String(act)})(...${JSON.stringify(values)})`),
-      async type(key) {
-        await send(socket, 'Input.dispatchKeyEvent', { type: 'keyDown', key, text: key });
-        await send(socket, 'Input.dispatchKeyEvent', { type: 'keyUp', key });
-      },
-      trace: (categories, act) => traced(socket, categories, act),
-      watch,
       close,
     };
   } catch (error) {
@@ -88,32 +73,17 @@ async function attached(host: string, use: (page: Page) => Promise<void>): Promi
 
 let lastId = 0;
 
-/** Sends a command, and passes on the events that follow it until `isLast` accepts a message. By default that is the reply. */
-async function send(socket: WebSocket, method: string, params: object, isLast?: (message: DevToolsMessage) => boolean) {
+async function evaluate<Value>(socket: WebSocket, expression: string): Promise<Value> {
   const id = (lastId += 1);
   const messages = on(socket, 'message', { close: ['close'] });
-  socket.send(JSON.stringify({ id, method, params }));
+  const params = { expression, awaitPromise: true, returnByValue: true };
+  socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params }));
   for await (const [data] of messages) {
-    const message = JSON.parse(String(data)) as DevToolsMessage;
-    const fault = message.id === id ? (message.error ?? message.result?.exceptionDetails) : undefined;
+    const reply = JSON.parse(String(data)) as DevToolsMessage;
+    if (reply.id !== id) continue;
+    const fault = reply.error ?? reply.result?.exceptionDetails;
     if (fault !== undefined) throw new Error(JSON.stringify(fault));
-    if (isLast?.(message) ?? message.id === id) return message;
+    return reply.result?.result?.value as Value;
   }
-  throw new Error(`The browser has ended during ${method}`);
-}
-
-async function evaluate<Value>(socket: WebSocket, expression: string): Promise<Value> {
-  const { result } = await send(socket, 'Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
-  return result?.result?.value as Value;
-}
-
-async function traced(socket: WebSocket, categories: readonly string[], act: () => Promise<void>): Promise<Buffer> {
-  await send(socket, 'Tracing.start', { categories: categories.join() });
-  await act();
-  const batches: (readonly unknown[])[] = [];
-  await send(socket, 'Tracing.end', {}, ({ method, params }) => {
-    if (method === 'Tracing.dataCollected') batches.push(params?.value ?? []);
-    return method === 'Tracing.tracingComplete';
-  });
-  return Buffer.from(JSON.stringify({ traceEvents: batches.flat() }));
+  throw new Error('The browser has ended.');
 }
