@@ -43,9 +43,7 @@ process.exitCode = run.code;
 
 /** @param report Path of a Vitest JSON report. */
 function write(report: string) {
-  const { testResults }: { testResults: { name: string; assertionResults: Test[] }[] } = JSON.parse(
-    readFileSync(report, 'utf8'),
-  );
+  const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as { testResults: { assertionResults: Test[] }[] };
   const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
   const failed = tests.filter(({ status }) => status === 'failed');
   if (failed.length > 0) throw new Error(`failed: ${failed.map(({ fullName }) => fullName).join('; ')}`);

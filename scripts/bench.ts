@@ -21,8 +21,8 @@ if (only !== 'model' && !playwright('--config=e2e/bench/playwright.config.ts', .
 
 const results = latestResults().filter(({ at }) => at >= performance.timeOrigin);
 const rows = results.map(({ name, n, unit, limit, ...figures }) => {
-  const cells = statistics.map((statistic) => [statistic, formatted(figures[statistic], unit)]);
-  return [name, { n, ...Object.fromEntries(cells), ...(limit !== undefined && { limit }) }];
+  const cells = statistics.map((statistic) => [statistic, formatted(figures[statistic], unit)] as const);
+  return [name, { n, ...Object.fromEntries(cells), ...(limit !== undefined && { limit }) }] as const;
 });
 console.table(Object.fromEntries(rows));
 for (const { name, median, limit = Infinity } of results) {

@@ -41,7 +41,7 @@ function add(name: string, unit: Unit, values: readonly number[], limit?: number
 /** @returns the latest result of each name */
 export function latestResults(): BenchResult[] {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n').filter(Boolean) : [];
-  const all: BenchResult[] = lines.map((line) => JSON.parse(line));
+  const all = lines.map((line) => JSON.parse(line) as BenchResult);
   return [...new Map(all.map((result) => [result.name, result])).values()];
 }
 
