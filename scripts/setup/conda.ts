@@ -17,7 +17,7 @@ const packages = {
 /** Finds programs on PATH, or installs them into the project's cache, which it adds to PATH. */
 export async function ensureFromConda(...programs: (keyof typeof packages)[]): Promise<void> {
   const folder = `${cacheDirectory}/programs`;
-  process.env['PATH'] += delimiter + folder;
+  process.env['PATH'] = [process.env['PATH'], folder].join(delimiter);
   const missing = programs.filter((name) => onPath([name]) === undefined);
   if (missing.length === 0) return;
   // Each program is one file, which is moved into place because tests that run side by side may ask for the same one.

@@ -9,7 +9,7 @@ import { newestLine } from '#scripts/nats-server/lines.ts';
 import type { FetchResult } from '#domain/account/consume.ts';
 import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
 import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
-import { isLate, isNotResponding } from '#domain/cluster/model/presence.ts';
+import { isNotResponding } from '#domain/cluster/model/presence.ts';
 import { createStream } from '#testing/account-api.ts';
 import { visit } from '#e2e/support/operations.ts';
 import { serveForScripts } from '#e2e/support/scripted-service.ts';
