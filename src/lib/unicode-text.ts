@@ -1,24 +1,24 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+
 /**
- * Decodes a UTF-8 or UTF-16 file, with or without a byte order mark. `null`: it is neither, and other encodings cannot
- * be detected.
+ * Decodes a file as UTF-8, or as its byte order mark says. Invalid bytes are replaced, so this is for files in which only
+ * ASCII matters.
  */
+export function decodeText(bytes: Uint8Array, options?: TextDecoderOptions): string {
+  return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', options).decode(bytes);
+}
+
+/** No text file has this character. UTF-16 without a byte order mark has it beside each ASCII character. */
+export function hasNul(text: string): boolean {
+  return text.includes('\0');
+}
+
+/** Like {@link decodeText}, but `null` if a byte is invalid or the file is no text. */
 export function unicodeText(bytes: Uint8Array): string | null {
   try {
-    return new TextDecoder(unicodeEncoding(bytes), { fatal: true }).decode(bytes);
+    const text = decodeText(bytes, { fatal: true });
+    return hasNul(text) ? null : text;
   } catch {
     return null;
   }
-}
-
-/**
- * Like {@link unicodeText}, but with replacement characters for invalid bytes. For files in which only ASCII matters.
- */
-export function decodeText(bytes: Uint8Array): string {
-  return new TextDecoder(unicodeEncoding(bytes)).decode(bytes);
-}
-
-/** JSON starts with two ASCII characters, so without a byte order mark, leading zero bytes reveal the encoding. */
-function unicodeEncoding([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
 }

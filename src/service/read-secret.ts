@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '#lib/result.ts';
-import { decodeText } from '#lib/unicode-text.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
 import type { ServiceFlags } from './command-line.ts';
-import type { StartFailure } from './failure.ts';
+import { notUnicode, type StartFailure } from './failure.ts';
 import { readSmallFile } from './nats/small-file.ts';
 
 export function readSecret(
@@ -16,9 +16,11 @@ export function readSecret(
 /** The path is not quoted, because it may be the secret itself. */
 export function readSecretFile(path: string, flag: keyof ServiceFlags): Result<string, StartFailure> {
   const file = readSmallFile(path, 'file');
-  if (file.ok) return ok(decodeText(file.value).trim());
-  return err({
-    problem: `--${flag} does not name a readable file.`,
-    next: 'Put the secret into a regular file that this user can read, and give its path.',
-  });
+  if (!file.ok)
+    return err({
+      problem: `--${flag} does not name a readable file.`,
+      next: 'Put the secret into a regular file that this user can read, and give its path.',
+    });
+  const text = unicodeText(file.value);
+  return text === null ? err(notUnicode(`The file of --${flag}`)) : ok(text.trim());
 }

@@ -8,8 +8,8 @@ import {
 } from '#domain/session/installation/config.ts';
 import type { ConfigFault } from '#domain/session/installation/config-fault.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { decodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from './failure.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
+import { notUnicode, type StartFailure } from './failure.ts';
 
 /** A shorter code could be guessed. */
 const minCodeLength = 22;
@@ -58,7 +58,8 @@ export function readStandingCode(file: string | undefined, flag = '--code-file')
   if (file === undefined) return ok(null);
   const bytes = read(file, flag);
   if (!bytes.ok) return bytes;
-  const code = decodeText(bytes.value).trim();
+  const code = unicodeText(bytes.value)?.trim();
+  if (code === undefined) return err(notUnicode(`The file ${file}`));
   if (code.length >= minCodeLength && /^[\w-]{0,256}$/.test(code)) return ok(code);
   return err({
     problem: `The code in ${file} must be ${String(minCodeLength)} to 256 letters, digits, "-" or "_".`,
@@ -79,6 +80,8 @@ function describe(fault: ConfigFault): string {
   switch (fault.kind) {
     case 'empty':
       return 'it is empty';
+    case 'notUnicode':
+      return 'it is neither UTF-8 nor UTF-16 with a byte order mark';
     case 'comment':
       return `line ${String(fault.line)} has a comment`;
     case 'trailingComma':

@@ -52,6 +52,7 @@ function describeConfigFault(t: Translate, fault: ConfigFault): string {
     case 'late':
     case 'page':
     case 'empty':
+    case 'notUnicode':
     case 'noObject':
       return t(`config:${fault.kind}`);
   }

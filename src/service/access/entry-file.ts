@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '#lib/result.ts';
 import { unicodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from '#service/failure.ts';
+import { notUnicode, type StartFailure } from '#service/failure.ts';
 import { readSmallFile } from '#service/nats/small-file.ts';
 import type { Terminal } from '#service/terminal.ts';
 import { watch, type Watched } from './watched.ts';
@@ -39,8 +39,7 @@ export function readEntryFile<T>(path: string, format: EntryFormat<T>): Result<E
   const file = readSmallFile(path, format.what);
   if (!file.ok) return file;
   const text = unicodeText(file.value);
-  if (text === null)
-    return err({ problem: `The ${format.what} ${path} is neither UTF-8 nor UTF-16.`, next: 'Save it as UTF-8.' });
+  if (text === null) return err(notUnicode(`The ${format.what} ${path}`));
   const lines = text.trim() === '' ? [] : text.trimEnd().split(/\r\n?|\n/);
   const [entries, places] = [new Map<string, T>(), new Map<string, number>()];
   for (const [at, line] of lines.entries()) {

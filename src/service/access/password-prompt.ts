@@ -3,15 +3,17 @@ import { Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { err, ok, type Result } from '#lib/result.ts';
 import { unicodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from '#service/failure.ts';
+import { notUnicode, type StartFailure } from '#service/failure.ts';
 
 const minLength = 12;
 const maxLength = 128;
 
 /** Asks twice at a terminal, without showing what is typed. Otherwise the password is the one line of standard input. */
 export async function readNewPassword(): Promise<Result<string, StartFailure>> {
-  if (!process.stdin.isTTY)
-    return checkPassword(unicodeText(await buffer(process.stdin))?.replace(/\r?\n$/, '') ?? '\0');
+  if (!process.stdin.isTTY) {
+    const piped = unicodeText(await buffer(process.stdin));
+    return piped === null ? err(notUnicode('The piped password')) : checkPassword(piped.replace(/\r?\n$/, ''));
+  }
   const hidden = new Writable({ write: (_chunk, _encoding, done) => done() });
   const reader = createInterface({ input: process.stdin, output: hidden, terminal: true, historySize: 0 });
   const lines = reader[Symbol.asyncIterator]();

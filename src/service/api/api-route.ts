@@ -1,7 +1,6 @@
-import { buffer } from 'node:stream/consumers';
+import { text as readText } from 'node:stream/consumers';
 import { may } from '#contract/contract.ts';
 import { parseJsonText } from '#domain/config/schema/json-text.ts';
-import { decodeText } from '#lib/unicode-text.ts';
 import type { Gate } from '#service/access/gate.ts';
 import { forbidden, noTenants } from '#service/access/refusals.ts';
 import type { HttpCall } from '#service/http/place.ts';
@@ -39,6 +38,6 @@ async function respond(gate: Gate, call: HttpCall): Promise<ApiResponse> {
   if (!(Number(request.headers['content-length'] ?? Infinity) <= maxBodyBytes))
     return apiError(413, `The body needs a Content-Length of at most ${String(maxBodyBytes)} bytes.`);
   // This parser limits the depth. Passing a deeper value to the cluster's thread would overflow the stack.
-  const body = parseJsonText(decodeText(await buffer(request)));
+  const body = parseJsonText(await readText(request));
   return cluster.calls.api(person, path, body.ok ? body.value : null);
 }

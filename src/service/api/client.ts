@@ -4,13 +4,11 @@ import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
 import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { decodeText } from '#lib/unicode-text.ts';
 import { isLoopback } from '#service/access/addresses.ts';
 import { tokenPrefix } from '#service/access/credentials.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
-import { readSmallFile } from '#service/nats/small-file.ts';
-import { pemCertificates, systemCas } from '#service/nats/system-cas.ts';
+import { readCas, systemCas } from '#service/nats/system-cas.ts';
 import { readSecret } from '#service/read-secret.ts';
 import { errorCode } from '#service/state/files.ts';
 import { apiPath } from './endpoints.ts';
@@ -46,9 +44,9 @@ export function serviceClient(flags: ServiceFlags, env: NodeJS.ProcessEnv): Resu
     });
   const token = readToken(flags, env);
   if (!token.ok) return token;
-  const caFile = tlsca === undefined ? null : readSmallFile(tlsca, 'CA file');
+  const caFile = tlsca === undefined ? null : readCas(tlsca);
   if (caFile?.ok === false) return caFile;
-  const trust = isSecure && { ca: caFile ? [...pemCertificates(caFile.value)] : systemCas(env) };
+  const trust = isSecure && { ca: caFile ? [...caFile.value] : systemCas(env) };
   const base = url.origin + url.pathname.replace(/\/(index\.html)?$/, '');
   const headers = { Authorization: `Bearer ${token.value}`, 'Content-Type': 'application/json' };
 
@@ -84,7 +82,7 @@ function readToken(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, 
 
 function failureOf({ statusCode = 0, headers }: IncomingMessage, bytes: Buffer): ServiceFailure {
   const json = jsonIn(bytes);
-  const plain = headers['content-type']?.startsWith('text/plain') ? decodeText(bytes).trim().slice(0, 300) : '';
+  const plain = headers['content-type']?.startsWith('text/plain') ? bytes.toString().trim().slice(0, 300) : '';
   return {
     problem: `The service responded with HTTP ${statusCode}.`,
     next: v.is(errorBody, json)

@@ -1,9 +1,7 @@
-import { decodeText } from '#lib/unicode-text.ts';
-
 /** `null` if the bytes are no JSON. */
 export function jsonIn(bytes: Uint8Array): unknown {
   try {
-    return JSON.parse(decodeText(bytes));
+    return JSON.parse(new TextDecoder().decode(bytes));
   } catch {
     return null;
   }

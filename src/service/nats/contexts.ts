@@ -5,8 +5,8 @@ import { jsonFault } from '#domain/config/form/json-fault.ts';
 import { parseCliContext } from '#domain/session/access/read-credentials.ts';
 import { findCommonMistake } from '#domain/session/installation/config-text.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { decodeText, unicodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from '#service/failure.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
+import { notUnicode, type StartFailure } from '#service/failure.ts';
 import { expandPath, homeFolder, readSmallFile } from './small-file.ts';
 
 /** A context of the `nats` CLI. */
@@ -51,7 +51,8 @@ export function selectedContext(env: NodeJS.ProcessEnv): Result<ContextFile | nu
   const path = join(natsFolder(env), 'context.txt');
   const file = existsSync(path) ? readSmallFile(path, 'file') : ok(new Uint8Array());
   if (!file.ok) return file;
-  const name = decodeText(file.value).trim();
+  const name = unicodeText(file.value)?.trim();
+  if (name === undefined) return err(notUnicode(`The file ${path}`));
   return name === '' ? ok(null) : findContext(name, env);
 }
 
@@ -77,7 +78,7 @@ export function readContext({ name, path }: ContextFile): Result<ContextFields, 
       next: `Correct the file, or write it anew with: nats context add ${name} --server URL`,
     });
   const content = unicodeText(file.value);
-  if (content === null) return broken('is not text in UTF-8 or UTF-16');
+  if (content === null) return err(notUnicode(`The context file ${path}`));
   const json = parseCliContext(content);
   if (json === null) return broken(whyNoObject(content));
   const fields = v.safeParse(contextSchema, json);

@@ -8,8 +8,8 @@ import {
 } from '#domain/session/access/read-credentials.ts';
 import { userKeys } from '#domain/session/access/user-keys.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { decodeText, unicodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from '#service/failure.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
+import { notUnicode, type StartFailure } from '#service/failure.ts';
 import type { ContextFields } from './contexts.ts';
 import type { TargetSettings } from './settings.ts';
 import { expandPath, readSmallFile } from './small-file.ts';
@@ -103,7 +103,7 @@ function fromFile(value: string, what: string, env: NodeJS.ProcessEnv): Result<S
 function follow(reference: string, what: string, env: NodeJS.ProcessEnv): Result<Secret, StartFailure> {
   const scheme = reference.slice(0, reference.indexOf(':')).toLowerCase();
   if (scheme === 'data')
-    return filled(decodeText(Buffer.from(contentOf(reference), 'latin1')), `The embedded ${what} value`);
+    return filled(unicodeText(Buffer.from(contentOf(reference), 'latin1')), `The embedded ${what} value`);
   if (scheme === 'env') {
     const name = reference.slice('env://'.length);
     const value = env[name];
@@ -118,13 +118,12 @@ function follow(reference: string, what: string, env: NodeJS.ProcessEnv): Result
   }
   const path = expandPath(reference, env);
   const file = readSmallFile(path, `${what} file`);
-  if (!file.ok) return file;
-  const [text, origin] = [unicodeText(file.value), `The ${what} file ${path}`];
-  return text === null ? err({ problem: `${origin} is not text.`, next: 'Save it as UTF-8.' }) : filled(text, origin);
+  return file.ok ? filled(unicodeText(file.value), `The ${what} file ${path}`) : file;
 }
 
 /** Editors and `echo` add a line break. Spaces may be part of a password. */
-function filled(content: string, origin: string): Result<Secret, StartFailure> {
+function filled(content: string | null, origin: string): Result<Secret, StartFailure> {
+  if (content === null) return err(notUnicode(origin));
   const text = content.replace(/[\r\n]+$/, '');
   return text === '' ? err({ problem: `${origin} is empty.`, next: 'Put the secret into it.' }) : ok({ text, origin });
 }

@@ -2,8 +2,12 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import tls from 'node:tls';
+import { err, ok, type Result } from '#lib/result.ts';
 import { decodeText } from '#lib/unicode-text.ts';
+import type { StartFailure } from '#service/failure.ts';
 import { readSmallFile } from './small-file.ts';
+
+export const pemEncoding = 'A file in UTF-16 cannot be read without a byte order mark.';
 
 /** Where systems keep their CAs. As for the `nats` CLI, the first bundle counts, and every folder. */
 const bundles = [
@@ -34,6 +38,17 @@ export function systemCas(env: NodeJS.ProcessEnv): string[] {
     return file?.ok ? pemCertificates(file.value) : [];
   });
   return [...new Set([...inFiles, ...(bundle && folderList ? [] : nodeCas())])];
+}
+
+export function readCas(path: string): Result<readonly string[], StartFailure> {
+  const file = readSmallFile(path, 'CA file');
+  if (!file.ok) return file;
+  const certificates = pemCertificates(file.value);
+  if (certificates.length > 0) return ok(certificates);
+  return err({
+    problem: `The CA file ${path} holds no certificate in PEM format.`,
+    next: `Convert a binary one with "openssl x509 -inform der -in FILE". ${pemEncoding}`,
+  });
 }
 
 export function pemCertificates(bytes: Uint8Array): readonly string[] {

@@ -6,7 +6,7 @@ import type { StartFailure } from '#service/failure.ts';
 import { errorCode } from '#service/state/files.ts';
 import type { ContextFields } from './contexts.ts';
 import { expandPath, readSmallFile } from './small-file.ts';
-import { pemCertificates, systemCas } from './system-cas.ts';
+import { pemCertificates, pemEncoding, systemCas } from './system-cas.ts';
 
 export interface TlsFiles {
   /** Whether a CA or a client certificate is named. */
@@ -94,7 +94,7 @@ export function readChain(path: string, what: string): Result<Chain, StartFailur
   } catch {
     return err({
       problem: `The ${what} ${path} contains no readable certificate.`,
-      next: 'Use a file that starts with -----BEGIN CERTIFICATE-----. Convert a .p12 or .pfx file with "openssl pkcs12".',
+      next: `Use a file that starts with -----BEGIN CERTIFICATE-----. Convert a .p12 or .pfx file with "openssl pkcs12". ${pemEncoding}`,
     });
   }
 }
@@ -121,6 +121,6 @@ export function readKey(path: string): Result<KeyObject, StartFailure> {
   }
   return err({
     problem: `The key file ${path} contains no readable private key.`,
-    next: 'Use the file with the line -----BEGIN PRIVATE KEY-----, not the certificate.',
+    next: `Use the file with the line -----BEGIN PRIVATE KEY-----, not the certificate. ${pemEncoding}`,
   });
 }

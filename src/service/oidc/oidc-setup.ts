@@ -4,8 +4,7 @@ import type { RolesFile } from '#service/access/roles-file.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
 import { httpUrl, proxyFor } from '#service/http/outbound.ts';
-import { readSmallFile } from '#service/nats/small-file.ts';
-import { pemCertificates, systemCas } from '#service/nats/system-cas.ts';
+import { readCas, systemCas } from '#service/nats/system-cas.ts';
 import { readSecret } from '#service/read-secret.ts';
 
 export interface OidcSetup {
@@ -79,16 +78,5 @@ function readParameters(query: string | undefined): Result<OidcSetup['parameters
   return err({
     problem: `--oidc-auth-params cannot set ${own}, which Conclave decides itself.`,
     next: 'Remove it. The scopes follow --oidc-scopes, and the redirect URI follows --url.',
-  });
-}
-
-function readCas(path: string): Result<readonly string[], StartFailure> {
-  const file = readSmallFile(path, 'CA file');
-  if (!file.ok) return file;
-  const certificates = pemCertificates(file.value);
-  if (certificates.length > 0) return ok(certificates);
-  return err({
-    problem: `The CA file ${path} holds no certificate in PEM format.`,
-    next: 'Convert a binary one with "openssl x509 -inform der -in FILE".',
   });
 }

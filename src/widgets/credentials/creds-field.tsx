@@ -6,7 +6,7 @@ import {
   type ParsedCredentials,
 } from '#domain/session/access/read-credentials.ts';
 import { userClaims, userKeys } from '#domain/session/access/user-keys.ts';
-import { decodeText } from '#lib/unicode-text.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
 import { formatBytes, unknownText } from '#text/format.ts';
 import { literal, shorten } from '#text/literal.ts';
 import { TextField } from '#ui/field.tsx';
@@ -22,7 +22,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
   const file = useRef<HTMLInputElement>(null);
   /** The error for input that was rejected outright. */
   const [refused, setRefused] = useState<CredentialsFault | null>(null);
-  const refuse = (kind: 'tooLong' | 'unreadable') => {
+  const refuse = (kind: 'tooLong' | 'unreadable' | 'notUnicode') => {
     setRefused({ kind });
     onValue('');
   };
@@ -34,7 +34,11 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
     if (chosen.size > maxCredentialsLength) refuse('tooLong');
     else
       await chosen.arrayBuffer().then(
-        (bytes) => take(decodeText(new Uint8Array(bytes))),
+        (bytes) => {
+          const text = unicodeText(new Uint8Array(bytes));
+          if (text === null) refuse('notUnicode');
+          else take(text);
+        },
         () => refuse('unreadable'),
       );
   };

@@ -1,7 +1,7 @@
 import { create, equals } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema, type FileDescriptorProto } from '@bufbuild/protobuf/wkt';
 import { type Result, err, ok } from '#lib/result.ts';
-import { decodeText } from '#lib/unicode-text.ts';
+import { decodeText, hasNul } from '#lib/unicode-text.ts';
 import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set.ts';
 import { messagesOf, baseName, linkFiles } from './link-files.ts';
 import { lineNaming, parseProto } from './parse-proto.ts';
@@ -90,6 +90,7 @@ async function readSchemaFile(chosen: SchemaFile): Promise<Result<readonly ReadF
   if (set?.[0] && set.every(({ name }) => name.endsWith('.proto'))) return ok(set.map((file) => ({ file })));
   if (!isText) return err({ kind: 'notSchema', ...place });
   const text = decodeText(bytes).replace(/\r\n?/g, '\n');
+  if (hasNul(text)) return err({ kind: 'notUnicode', ...place });
   const parsed = parseProto(chosen.name, text);
   return parsed.ok ? ok([{ file: parsed.value, text }]) : parsed;
 }

@@ -148,6 +148,11 @@ describe('schema files', () => {
       expect(new ProtobufTypes(await compiled(file)).names).toEqual(['A']);
     }
   });
+
+  it('are refused in UTF-16 without a byte order mark', async () => {
+    const file = new File([Buffer.from('message A {}', 'utf16le')], 'a.proto');
+    expect(await addSchemaFiles('', [file])).toMatchObject({ error: { kind: 'notUnicode', file: 'a.proto' } });
+  });
 });
 
 describe('the type of a message', () => {

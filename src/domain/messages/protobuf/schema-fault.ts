@@ -7,5 +7,5 @@ export type SchemaFault = { readonly file: string; readonly line: number | null 
     | { readonly kind: 'unknownType'; readonly name: string; readonly imports: readonly string[] }
     | { readonly kind: 'duplicate'; readonly name: string; readonly other: string }
     | { readonly kind: 'fileTooLarge' | 'allTooLarge'; readonly limit: number }
-    | { readonly kind: 'notSchema' | 'circle' }
+    | { readonly kind: 'notSchema' | 'notUnicode' | 'circle' }
   );

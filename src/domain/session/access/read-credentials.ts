@@ -11,6 +11,7 @@ export type CredentialsFault =
   | { readonly kind: 'tooLong' }
   /** The file cannot be read: it is a folder, or no longer exists. */
   | { readonly kind: 'unreadable' }
+  | { readonly kind: 'notUnicode' }
   /** Contains no credentials. */
   | { readonly kind: 'none' }
   /** Has the fields of a CLI context but is not valid JSON. */

@@ -5,8 +5,8 @@ export type ConfigFault = FileFault | ConfigFieldFault;
 
 /** The file cannot be read. */
 export type FileFault =
-  /** No response; a timeout; an HTML page, such as a proxy's sign-in page; an empty file; not an object. */
-  | { readonly kind: 'unreachable' | 'late' | 'page' | 'empty' | 'noObject' }
+  /** No response; a timeout; an HTML page, such as a proxy's sign-in page; an empty file; no text; not an object. */
+  | { readonly kind: 'unreachable' | 'late' | 'page' | 'empty' | 'notUnicode' | 'noObject' }
   | { readonly kind: 'status'; readonly status: number }
   /** Some JSON parsers tolerate these, but browsers do not. */
   | { readonly kind: 'comment' | 'trailingComma'; readonly line: number }

@@ -25,12 +25,16 @@ describe('config.json', () => {
   it.each([
     ['UTF-8', utf8(json)],
     ['UTF-8 with a byte order mark', utf8(`\uFEFF${json}`)],
-    ['UTF-16', utf16(json)],
     ['UTF-16 with a byte order mark', utf16(`\uFEFF${json}`)],
-    ['UTF-16 big-endian', utf16(json, true)],
     ['UTF-16 big-endian with a byte order mark', utf16(`\uFEFF${json}`, true)],
   ])('is read in %s', (_what, bytes) => {
     expect(readConfig(bytes)).toEqual({ config: whole, faults: [] });
+  });
+
+  it.each([false, true])('is refused in UTF-16 without a byte order mark (swapped: %s)', (swapped) => {
+    const reading = readConfig(utf16(json, swapped));
+    expect(reading).toEqual({ config: defaults, faults: [{ kind: 'notUnicode' }] });
+    expect(mayHideAudit(reading)).toBe(true);
   });
 
   it('reads thresholds in their units, and names each that is wrong or unknown', () => {

@@ -76,6 +76,7 @@ function describeCause(t: Translate, fault: SchemaFault): string {
     case 'allTooLarge':
       return t(`protobuf:fault.${fault.kind}`, { limit: formatBytes(fault.limit) });
     case 'notSchema':
+    case 'notUnicode':
     case 'circle':
       return t(`protobuf:fault.${fault.kind}`);
   }

@@ -11,6 +11,7 @@ export default {
   status: 'The web server returned status {{status}} instead of the file. If there is no file, it must return 404.',
   page: 'The web server returned a web page instead of the file, possibly a proxy’s sign-in page. If there is no file, it must return 404.',
   empty: 'The file is empty. If there are no settings, it must contain {}.',
+  notUnicode: 'The file is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8.',
   noObject: 'The file must contain a single JSON object.',
   comment: 'Line {{line}} has a comment. JSON does not allow comments.',
   trailingComma: 'Line {{line}} has a trailing comma. JSON does not allow a comma before a closing bracket.',

@@ -38,6 +38,7 @@ export default {
     tooLong: 'This is larger than {{limit}}, too large for credentials. Choose the user’s .creds file.',
     unreadable: 'The file could not be read. Choose the .creds file itself, not its folder.',
     none: 'No credentials found. Paste the entire .creds file, including the JWT and the seed.',
+    notUnicode: 'The file is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8 and try again.',
     brokenContext: 'This looks like a nats CLI context but is not valid JSON. Choose the unmodified context file.',
     unsupportedSeed: 'ML-DSA seeds are not supported. Use a user with an Ed25519 key.',
     noSeed: 'The seed (the line that starts with SU) is missing. Paste the entire .creds file.',

@@ -60,6 +60,7 @@ export default {
     duplicate: 'The type {{name}} is defined in {{other}} too. Nothing was changed.',
     fileTooLarge: 'The file is larger than {{limit}}. Nothing was changed.',
     allTooLarge: 'The account’s schemas would take more than {{limit}}. Add only the files that its messages need.',
+    notUnicode: 'The file is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8 and try again.',
     notSchema: 'This is neither a .proto file nor a binary descriptor set, or it cannot be read. Nothing was changed.',
     circle: 'This file and another one use each other’s types, which Protobuf does not allow. Nothing was changed.',
   },

@@ -182,7 +182,7 @@ export default {
       refusal: 'This is an error response from a server, not a configuration.',
       nothingKnown: 'No configuration fields were found. Use the output of {{command}}.',
       noFile: 'The file could not be read. If it is a folder, select the file inside it.',
-      notUnicode: 'The file is not UTF-8 or UTF-16 text. Save it as UTF-8 and try again.',
+      notUnicode: 'The file is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8 and try again.',
     },
     other: {
       natsCommand: 'A nats command cannot be imported. Paste the output of {{command}} instead.',

@@ -9,6 +9,7 @@ export default {
   status: 'Web 服务器返回了状态码 {{status}}，而不是该文件。文件不存在时必须返回 404。',
   page: 'Web 服务器返回了网页而不是该文件，可能是代理的登录页。文件不存在时必须返回 404。',
   empty: '文件为空。没有设置时，内容必须为 {}。',
+  notUnicode: '该文件既不是 UTF-8，也不是带字节顺序标记（BOM）的 UTF-16。请另存为 UTF-8。',
   noObject: '文件内容必须是单个 JSON 对象。',
   comment: '第 {{line}} 行有注释，JSON 不支持注释。',
   trailingComma: '第 {{line}} 行有多余的逗号，JSON 不允许在右括号前使用逗号。',

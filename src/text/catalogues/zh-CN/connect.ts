@@ -36,6 +36,7 @@ export default {
     tooLong: '内容超过 {{limit}}，不可能是凭据。请选择该用户的 .creds 文件。',
     unreadable: '无法读取文件。请选择 .creds 文件本身，而不是其所在文件夹。',
     none: '未找到凭据。请粘贴完整的 .creds 文件，包括 JWT 和种子。',
+    notUnicode: '该文件既不是 UTF-8，也不是带字节顺序标记（BOM）的 UTF-16。请另存为 UTF-8 后重试。',
     brokenContext: '内容看起来是 nats CLI 上下文，但不是有效的 JSON。请选择未经修改的上下文文件。',
     unsupportedSeed: '不支持 ML-DSA 种子。请使用持有 Ed25519 密钥的用户。',
     noSeed: '缺少种子（以 SU 开头的行）。请粘贴完整的 .creds 文件。',

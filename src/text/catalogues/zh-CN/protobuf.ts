@@ -56,6 +56,7 @@ export default {
     duplicate: '类型 {{name}} 也定义在 {{other}} 中。未做任何更改。',
     fileTooLarge: '文件大于 {{limit}}。未做任何更改。',
     allTooLarge: '该账户的模式将超过 {{limit}}。请只添加其消息所需的文件。',
+    notUnicode: '该文件既不是 UTF-8，也不是带字节顺序标记（BOM）的 UTF-16。请另存为 UTF-8 后重试。',
     notSchema: '这既不是 .proto 文件也不是二进制描述符集，或者无法读取。未做任何更改。',
     circle: '此文件与另一个文件互相使用对方的类型，Protobuf 不允许这样做。未做任何更改。',
   },

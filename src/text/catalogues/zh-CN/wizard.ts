@@ -170,7 +170,7 @@ export default {
       refusal: '这是服务器的错误响应，不是配置。',
       nothingKnown: '未找到配置字段。请使用 {{command}} 的输出。',
       noFile: '无法读取该文件。如果是文件夹，请选择其中的文件。',
-      notUnicode: '该文件不是 UTF-8 或 UTF-16 文本。请另存为 UTF-8 后重试。',
+      notUnicode: '该文件既不是 UTF-8，也不是带字节顺序标记（BOM）的 UTF-16。请另存为 UTF-8 后重试。',
     },
     other: {
       natsCommand: '无法导入 nats 命令。请改为粘贴 {{command}} 的输出。',
