@@ -76,7 +76,7 @@ async function asOwnerOf(folder: string): Promise<Result<string, StartFailure>> 
     process.setuid?.(uid);
     return ok('.');
   } catch {
-    // A Node 20 that is built against a newer libuv refuses to, and so does a container without that capability.
+    // A container may lack that capability.
     return err({
       problem: 'Root cannot continue as the owner of the state folder here.',
       next: `Run the command as that user: sudo -u '#${String(uid)}' conclave open …`,

@@ -30,8 +30,7 @@ export function Content() {
   const uniform = useHasOneAccount() ? 'account' : undefined;
   const origin = useMemo(() => ({ cluster, isStale, uniform }), [cluster, isStale, uniform]);
   if (row === null) return <Skeleton label={t('shell:waiting')} lines={8} className="p-5" />;
-  if (wanted !== null && wanted !== row.key && wanted !== row.otherKey)
-    return <OtherCluster wanted={wanted} actual={row.key} />;
+  if (wanted !== null && wanted !== row.key) return <OtherCluster wanted={wanted} actual={row.key} />;
   return (
     <ErrorBoundary place={place}>
       <Suspense fallback={<Skeleton label={t('ui:loading')} lines={8} className="p-5" />}>

@@ -22,8 +22,6 @@ import { operation, topic, typed } from '#contract/declare.ts';
 export interface ClusterRow {
   /** The cluster's name, made safe for URLs. Two clusters may share it. */
   readonly key: string;
-  /** Set if addresses may also use the name of the deployment's largest domain, as 0.2.0 did. */
-  readonly otherKey?: string;
   /**
    * Key of the per-tab data that the page stores for this specific cluster. `null`: the cluster is not identified yet.
    */

@@ -2,7 +2,7 @@ import type { ClusterRow } from '#contract/features/cluster.ts';
 import type { AccountId } from '#domain/base/ids.ts';
 import type { ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import { deploymentName, deploymentServers, serversOfLargestDomain } from '#domain/cluster/model/deployment-name.ts';
+import { deploymentServers } from '#domain/cluster/model/deployment-name.ts';
 
 /** The row of the `cluster` topic. Returns `known` if only the time has changed. */
 export function clusterRow(
@@ -16,7 +16,6 @@ export function clusterRow(
 ): ClusterRow {
   const fresh: ClusterRow = {
     key: clusterKey(name),
-    ...otherKeyOf(model),
     // What a page stores under it is not for the cluster's other users.
     store: store !== null && tenant !== undefined ? `${store}~${tenant}` : store,
     ...(tenant !== undefined && { tenant }),
@@ -33,7 +32,6 @@ export function clusterRow(
   if (!known) return fresh;
   const parts = [
     'key',
-    'otherKey',
     'store',
     'name',
     'link',
@@ -45,12 +43,6 @@ export function clusterRow(
     'summary',
   ] as const;
   return parts.every((part) => known[part] === fresh[part]) ? known : fresh;
-}
-
-function otherKeyOf({ servers }: ClusterModel): Pick<ClusterRow, 'otherKey'> {
-  const largest = serversOfLargestDomain(servers.values());
-  const isOwn = largest[0]?.domain === deploymentServers(servers.values())[0]?.domain;
-  return isOwn ? {} : { otherKey: clusterKey(deploymentName(largest) ?? '') };
 }
 
 /** A standalone server goes by its own name. */

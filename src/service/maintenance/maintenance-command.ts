@@ -33,8 +33,7 @@ export async function runMaintenanceCommand(
     accept: flags.accept,
     acceptAll: flags['accept-all'],
     acceptElections: flags['accept-elections'],
-    // A service of an earlier version refuses a field that it does not know.
-    ...(flags['accept-meta-election'] === true && { acceptMetaElection: true }),
+    acceptMetaElection: flags['accept-meta-election'],
     seconds: Math.round(period.value / 1000),
   };
   const body = step === 'begin' ? { ...own, ...terms } : { server };

@@ -19,12 +19,6 @@ const bundles = [
 ];
 const folders = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
 
-/** From 22.15, Node can list the stores of macOS and Windows. */
-const node: {
-  readonly rootCertificates: readonly string[];
-  readonly getCACertificates?: (store: 'default' | 'system') => readonly string[];
-} = tls;
-
 /** What is trusted if no CA is named: the CAs of the system and of Node. The two `SSL_CERT_…` together replace both. */
 export function systemCas(env: NodeJS.ProcessEnv): string[] {
   const { SSL_CERT_FILE: bundle, SSL_CERT_DIR: folderList, NODE_EXTRA_CA_CERTS: extra } = env;
@@ -56,11 +50,10 @@ export function pemCertificates(bytes: Uint8Array): readonly string[] {
 }
 
 function nodeCas(): readonly string[] {
-  if (!node.getCACertificates) return node.rootCertificates;
   // On Linux, Node reads the same files as above, and prints a line into the log if their folder is missing.
-  const ofSystem = process.platform === 'linux' ? [] : node.getCACertificates('system');
+  const ofSystem = process.platform === 'linux' ? [] : tls.getCACertificates('system');
   // These stores also hold intermediates that are merely known, which must not end a chain.
-  return [...node.getCACertificates('default'), ...ofSystem].filter(isRoot);
+  return [...tls.getCACertificates('default'), ...ofSystem].filter(isRoot);
 }
 
 function isRoot(pem: string): boolean {

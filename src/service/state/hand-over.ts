@@ -2,6 +2,7 @@
 import { join, relative } from 'node:path';
 import * as v from 'valibot';
 import { parseJson } from './json-file.ts';
+import { takesMessages } from './lock-socket.ts';
 import { holderOf } from './lock.ts';
 import { replaceFile } from './replace-file.ts';
 
@@ -13,7 +14,7 @@ const handedFile = v.object({
 /** Resolves with whether a service has taken the file. */
 export async function handOver(folder: string, path: string, content: string): Promise<boolean> {
   const holder = await holderOf(folder, JSON.stringify({ name: relative(folder, path), content })).catch(() => null);
-  return holder?.takesMessages === true;
+  return takesMessages && holder !== null && holder.pid !== null;
 }
 
 export function takeOver(folder: string, message: string): void {

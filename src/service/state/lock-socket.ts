@@ -15,8 +15,6 @@ export interface LockHolder {
   readonly pid: number | null;
   /** `null` until it listens. */
   readonly url: string | null;
-  /** Missing in earlier versions. */
-  readonly takesMessages?: boolean;
 }
 
 /** What a holder does for other processes of its user. */
@@ -25,11 +23,7 @@ export interface LockDuties {
   readonly onMessage: (text: string) => void;
 }
 
-const lockHolder = v.object({
-  pid: v.number(),
-  url: v.nullable(v.string()),
-  takesMessages: v.exactOptional(v.boolean()),
-});
+const lockHolder = v.object({ pid: v.number(), url: v.nullable(v.string()) });
 const unresponsive: LockHolder = { pid: null, url: null };
 
 /** How long a holder may take to respond (ms). */
@@ -39,14 +33,14 @@ const responseDeadline: DurationMs = 5000;
 const maxSocketPath = 100;
 
 /** Only the folder's owner can reach a socket in it. A named pipe is not in the folder. */
-const takesMessages = process.platform !== 'win32';
+export const takesMessages = process.platform !== 'win32';
 
 /** Tells everyone who connects who this process is. The socket does not keep the process alive. */
 export async function listenAsHolder(path: string, { url, onMessage }: LockDuties): Promise<Server> {
   const server = createServer((socket) => {
     socket.on('error', () => socket.destroy());
     socket.setTimeout(responseDeadline, () => socket.destroy()).unref();
-    socket.end(JSON.stringify({ pid: process.pid, url: url(), takesMessages }));
+    socket.end(JSON.stringify({ pid: process.pid, url: url() }));
     if (takesMessages) readText(socket).then(onMessage, () => undefined);
     else socket.destroySoon();
   });
