@@ -5,7 +5,6 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { buildName } from './scripts/setup/build.ts';
 import { licensePlugins } from './scripts/setup/licenses.ts';
 import { sdkPlugin } from './scripts/setup/sdk.ts';
-import { trimNats } from './scripts/setup/trim-nats.ts';
 import { documentPolicy } from './src/service/http/headers.ts';
 
 /**
@@ -61,7 +60,7 @@ export default defineConfig({
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {
     format: 'es',
-    plugins: () => [trimNats(), licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
+    plugins: () => [licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
     rolldownOptions: {
       output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting: { groups: [first] } },
     },

@@ -14,7 +14,6 @@ const inputs = [
   'vite.service.config.ts',
   'scripts/setup/licenses.ts',
   'scripts/setup/sdk.ts',
-  'scripts/setup/trim-nats.ts',
   'package.json',
   'package-lock.json',
 ];
