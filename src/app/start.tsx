@@ -1,5 +1,6 @@
 import '#ui/styles/index.css';
 import { RouterProvider } from '@tanstack/react-router';
+import i18next from 'i18next';
 import { StrictMode, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { invariant } from '#lib/invariant.ts';
@@ -9,6 +10,7 @@ import { EngineProvider } from '#state/engine/engine-context.tsx';
 import { engineHome } from '#state/engine/engine-home.ts';
 import { workerSpawner } from '#state/engine/spawn-worker.ts';
 import { readInstallation } from '#state/installation.ts';
+import { translate } from '#text/translator.ts';
 import { keepFocus } from '#ui/keep-focus.ts';
 import { Connect, loadDemo } from './connect.tsx';
 import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen.ts';
@@ -44,6 +46,11 @@ export async function start(engineUrl: string, shell: ReactNode, user: WantedUse
 export function render(client: EngineClient, content: ReactNode): void {
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
+  // Without these, replies would be taken for malformed, and figures would be missing.
+  if (!('fromBase64' in Uint8Array && 'rawJSON' in JSON)) {
+    root.textContent = translate(i18next.t)('shell:oldBrowser');
+    return;
+  }
   keepFocus();
   createRoot(root).render(
     <StrictMode>

@@ -6,11 +6,7 @@ export function groupedOnce<Source extends object, Item, Key>(
   const none: readonly Item[] = [];
   const grouped = new WeakMap<Source, ReadonlyMap<Key, readonly Item[]>>();
   const group = (source: Source) => {
-    const groups = new Map<Key, Item[]>();
-    for (const item of itemsOf(source)) {
-      const key = keyOf(item);
-      if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
-    }
+    const groups = Map.groupBy(itemsOf(source), keyOf);
     grouped.set(source, groups);
     return groups;
   };

@@ -1,4 +1,4 @@
 /** 32 unguessable hex digits. `crypto.randomUUID` is unavailable on pages served over plain HTTP. */
 export function randomId(): string {
-  return [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return crypto.getRandomValues(new Uint8Array(16)).toHex();
 }

@@ -64,10 +64,7 @@ export const tabStorage = within(() => places.tab, '');
  */
 export function confineStorage(holder: string | null): () => void {
   const before = { confined, places };
-  const prefix =
-    holder === null
-      ? null
-      : `conclave.frame.${btoa(String.fromCharCode(...sha256(utf8ToBytes(holder)).slice(0, 12)))}.`;
+  const prefix = holder === null ? null : `conclave.frame.${sha256(utf8ToBytes(holder)).slice(0, 12).toBase64()}.`;
   confined = prefix === null ? null : { prefix, drafts: new Map(takeCarriedOver(prefix)) };
   places = {
     lasting: prefix === null ? inMemory() : within(() => browser.lasting, prefix),

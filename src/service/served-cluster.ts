@@ -108,8 +108,7 @@ export class ServedCluster implements ClusterTag {
   }
 
   #socketsOf(account: AccountId): AccountSockets {
-    const sockets = this.#tenantSockets.get(account) ?? new AccountSockets();
-    this.#tenantSockets.set(account, sockets);
+    const sockets = this.#tenantSockets.getOrInsertComputed(account, () => new AccountSockets());
     return sockets;
   }
 }

@@ -1,5 +1,4 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import type { JsMsg } from 'nats.ws';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import { isRecord } from '#lib/is-record.ts';
@@ -47,5 +46,5 @@ const digestType = 'SHA-256=';
 /** Clients write a digest in hex or in either alphabet of Base64, with or without padding. */
 function isDigest(text: string, digest: Uint8Array): boolean {
   const plain = (base64: string) => base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  return text.toLowerCase() === bytesToHex(digest) || plain(text) === plain(urlSafeBase64(digest));
+  return text.toLowerCase() === digest.toHex() || plain(text) === plain(urlSafeBase64(digest));
 }

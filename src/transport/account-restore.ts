@@ -105,12 +105,12 @@ export async function uploadRestoreData(
 
 /** Tracks chunk acknowledgements by chunk number. 0 is the end marker. */
 class RestoreAcks {
-  readonly over: Promise<Result<Uint8Array, RestoreUploadFault>>;
+  readonly #end = Promise.withResolvers<Result<Uint8Array, RestoreUploadFault>>();
+  readonly over = this.#end.promise;
   isOver = false;
   #bytes = 0;
   #resends = 0;
   readonly #waiting = new Map<number, Uint8Array>();
-  #resolve: (end: Result<Uint8Array, RestoreUploadFault>) => void = () => undefined;
   #wake: () => void = () => undefined;
   #cancel: Unsubscribe = () => undefined;
 
@@ -118,9 +118,7 @@ class RestoreAcks {
     private readonly clock: Pick<Clock, 'after'>,
     private readonly publish: (number: number, chunk: Uint8Array) => void,
     private readonly acknowledged: (bytes: number) => void,
-  ) {
-    this.over = new Promise((resolve) => (this.#resolve = resolve));
-  }
+  ) {}
 
   send(number: number, chunk: Uint8Array, deadlineMs: DurationMs): void {
     this.#waiting.set(number, chunk);
@@ -157,7 +155,7 @@ class RestoreAcks {
     if (this.isOver) return;
     this.isOver = true;
     this.#cancel();
-    this.#resolve(end);
+    this.#end.resolve(end);
     this.#wake();
   }
 

@@ -82,8 +82,8 @@ export async function receiveSnapshot(
 
 /** Receives the chunks of one snapshot, in order. */
 class SnapshotChunks {
-  readonly over: Promise<SnapshotFault | null>;
-  #resolve: (fault: SnapshotFault | null) => void = () => undefined;
+  readonly #outcome = Promise.withResolvers<SnapshotFault | null>();
+  readonly over = this.#outcome.promise;
   #isOver = false;
   #count = 0;
   #cancelStall: Unsubscribe = () => undefined;
@@ -94,7 +94,6 @@ class SnapshotChunks {
     private readonly receive: SnapshotRequest['chunk'],
     private readonly signal: AbortSignal,
   ) {
-    this.over = new Promise((resolve) => (this.#resolve = resolve));
     signal.addEventListener('abort', this.#abort);
   }
 
@@ -132,6 +131,6 @@ class SnapshotChunks {
     this.#isOver = true;
     this.#cancelStall();
     this.signal.removeEventListener('abort', this.#abort);
-    this.#resolve(fault);
+    this.#outcome.resolve(fault);
   }
 }

@@ -27,11 +27,10 @@ export async function backupsAmong(
     const entries = await entriesOf(only.content);
     return entries.ok ? backupsAmong(entries.value) : entries;
   }
-  const folders = new Map<string, ChosenFile[]>();
-  for (const file of files.filter((one) => isDescription(one) || isData(one) || isTar(one))) {
-    const folder = isTar(file) ? file.name : file.name.slice(0, Math.max(0, file.name.lastIndexOf('/')));
-    folders.set(folder, [...(folders.get(folder) ?? []), file]);
-  }
+  const folders = Map.groupBy(
+    files.filter((one) => isDescription(one) || isData(one) || isTar(one)),
+    (file) => (isTar(file) ? file.name : file.name.slice(0, Math.max(0, file.name.lastIndexOf('/')))),
+  );
   const all = [...folders].map(([name, content]) => ({ name, files: content }));
   const whole = all.filter((folder) => folder.files.some((file) => isData(file) || isTar(file)));
   const [one, another] = whole;

@@ -5,15 +5,14 @@ export function entryOf(name: string): string {
 
 /** With padding, as object stores write names and digests. */
 export function urlSafeBase64(bytes: Uint8Array): string {
-  const characters = Array.from(bytes, (byte) => String.fromCharCode(byte));
-  return btoa(characters.join('')).replaceAll('+', '-').replaceAll('/', '_');
+  return bytes.toBase64({ alphabet: 'base64url' });
 }
 
 /** The name that {@link entryOf} has encoded. An entry that encodes none stands for itself. */
 export function nameOfEntry(entry: string): string {
   try {
-    const bytes = atob(entry.replaceAll('-', '+').replaceAll('_', '/'));
-    return new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+    const bytes = Uint8Array.fromBase64(entry.replaceAll('-', '+').replaceAll('_', '/'));
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     return entry;
   }

@@ -37,9 +37,7 @@ export function surplusConsumersOf<Consumer extends OfAccount>(
 }
 
 function ofLargestAccount<Item extends OfAccount>(items: Iterable<Item>): Item[] {
-  const byAccount = new Map<AccountId, Item[]>();
-  for (const item of items)
-    if (byAccount.get(item.account)?.push(item) === undefined) byAccount.set(item.account, [item]);
+  const byAccount = Map.groupBy(items, ({ account }) => account);
   return [...byAccount.values()].reduce((a, b) => (b.length > a.length ? b : a));
 }
 

@@ -1,5 +1,5 @@
 import { isReadable, textOf } from '#domain/messages/bodies/utf8.ts';
-import { base64Of, lineOf } from '#domain/messages/reading/message-lines.ts';
+import { lineOf } from '#domain/messages/reading/message-lines.ts';
 import type { WatchedMessage } from './watch.ts';
 import type { WatchList } from './watch-list.ts';
 
@@ -24,7 +24,7 @@ function watchedLine({ number, at, subject, reply, headers, body, size }: Watche
     subject,
     ...(reply !== '' && { reply }),
     headers,
-    ...(text !== null && isReadable(text) ? { body: text } : { body_base64: base64Of(body) }),
+    ...(text !== null && isReadable(text) ? { body: text } : { body_base64: body.toBase64() }),
     ...(size > body.length && { cut_from_bytes: size }),
   });
 }

@@ -40,8 +40,10 @@ export class ClusterApi {
   }
 
   #readsOf({ name }: Person): Allowance {
-    const reads = this.#reads.get(name) ?? new Allowance(readRate, this.cluster.holder.engine.clock);
-    this.#reads.set(name, reads);
+    const reads = this.#reads.getOrInsertComputed(
+      name,
+      () => new Allowance(readRate, this.cluster.holder.engine.clock),
+    );
     return reads;
   }
 }

@@ -15,8 +15,7 @@ export class Turns {
   /** Resolves when this party may do its next piece. */
   take(party: string): Promise<void> {
     const isIdle = this.#queues.size === 0;
-    const queue = this.#queues.get(party) ?? [];
-    this.#queues.set(party, queue);
+    const queue = this.#queues.getOrInsertComputed(party, () => []);
     const turn = new Promise<void>((resolve) => queue.push(resolve));
     if (isIdle) void this.#serve();
     return turn;

@@ -42,8 +42,7 @@ export function serviceTransport(
     const target = own ?? main;
     const known = streaming.includes(target) ? [] : mainServers.urls;
     const servers = target === main ? mainServers : new ServerList(target.addresses, known);
-    const choice = choices.get(target) ?? { isFallback: false };
-    choices.set(target, choice);
+    const choice = choices.getOrInsertComputed(target, () => ({ isFallback: false }));
     const read = () => target.read(own ? undefined : options.credentials);
     const wire = serviceWire(read, choice, servers, clock, options.isBulk === true);
     const connect = () =>

@@ -56,9 +56,7 @@ function trusting(ca: string[], client: Pick<SecureContextOptions, 'cert' | 'key
 const systemContexts = new WeakMap<NodeJS.ProcessEnv, SecureContext>();
 
 function systemContext(env: NodeJS.ProcessEnv): SecureContext {
-  const context = systemContexts.get(env) ?? trusting(systemCas(env));
-  systemContexts.set(env, context);
-  return context;
+  return systemContexts.getOrInsertComputed(env, () => trusting(systemCas(env)));
 }
 
 function readOwn(

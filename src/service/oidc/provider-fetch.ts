@@ -15,8 +15,7 @@ export function providerFetch(setup: Pick<OidcSetup, 'cas' | 'proxyFor'>): Custo
   return async (address, { method, headers, body, signal = new AbortController().signal }) => {
     const url = new URL(address);
     const cas = orThrow(setup.cas());
-    const secureContext = contexts.get(cas) ?? createSecureContext({ ca: [...cas] });
-    contexts.set(cas, secureContext);
+    const secureContext = contexts.getOrInsertComputed(cas, () => createSecureContext({ ca: [...cas] }));
     // Explicit, so that no variable of the environment turns it off: TLS is what vouches for the tokens.
     const options = { method, headers, signal, secureContext, rejectUnauthorized: true };
     const request = outboundRequest(url, orThrow(setup.proxyFor(url)), options);

@@ -40,8 +40,11 @@ export class SharedTokens {
   }
 
   #of({ subject }: ProviderTokens): OfPerson {
-    const person = this.#people.get(subject) ?? { newest: null, refusedAt: 0, turns: new Serial() };
-    this.#people.set(subject, person);
+    const person = this.#people.getOrInsertComputed(subject, () => ({
+      newest: null,
+      refusedAt: 0,
+      turns: new Serial(),
+    }));
     return person;
   }
 }

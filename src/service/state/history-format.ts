@@ -101,8 +101,7 @@ export class Dictionary<Value> {
   readonly #indexes = new Map<Value, number>();
 
   indexOf(value: Value): number {
-    const index = this.#indexes.get(value) ?? this.values.push(value) - 1;
-    this.#indexes.set(value, index);
+    const index = this.#indexes.getOrInsertComputed(value, () => this.values.push(value) - 1);
     return index;
   }
 }

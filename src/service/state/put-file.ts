@@ -17,8 +17,7 @@ const writers = new Map<string, Serial>();
  */
 export async function putFile(path: string, content: FileContent | Iterable<string>): Promise<void> {
   const file = resolve(path);
-  const writer = writers.get(file) ?? new Serial();
-  writers.set(file, writer);
+  const writer = writers.getOrInsertComputed(file, () => new Serial());
   try {
     await writer.run(() => (content === null ? rm(file, { force: true }) : write(file, content)));
   } finally {

@@ -30,8 +30,8 @@ onHolderChange(() => jobs.setState({}, true));
 function startJob(key: string, ask: RunAccountQuery, order: BoardOrder): void {
   clearJob(key);
   const endWork = beginWork(workOf(order));
-  let finish: (view: JobView) => void;
-  const last = new Promise<JobView>((resolve) => (finish = resolve)).finally(endWork);
+  const { promise, resolve: finish } = Promise.withResolvers<JobView>();
+  const last = promise.finally(endWork);
   if (order.kind === 'restore') announceAction(order.args.plan.command, last.then(endingOf));
   const leave = () => {
     followed.leave();

@@ -41,14 +41,8 @@ export function partsOf({ clusters, links }: TopologyModel) {
 }
 
 function group(links: readonly TopologyLink[]): ReadonlyMap<ServerName, readonly TopologyLink[]> {
-  const byLeaf = new Map<ServerName, TopologyLink[]>();
-  for (const link of links) {
-    if (link.to === null) continue;
-    const known = byLeaf.get(link.from);
-    if (known) known.push(link);
-    else byLeaf.set(link.from, [link]);
-  }
-  return byLeaf;
+  const linked = links.filter(({ to }) => to !== null);
+  return Map.groupBy(linked, ({ from }) => from);
 }
 
 function isAlone(

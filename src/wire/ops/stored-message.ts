@@ -79,8 +79,5 @@ function wholeText(value: unknown): string {
 function base64(value: unknown): Uint8Array {
   const text = wholeText(value);
   if (text.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(text)) throw new Mismatch('not base64');
-  const binary = atob(text);
-  const bytes = new Uint8Array(binary.length);
-  for (let index = 0; index < binary.length; index += 1) bytes[index] = binary.charCodeAt(index);
-  return bytes;
+  return Uint8Array.fromBase64(text);
 }

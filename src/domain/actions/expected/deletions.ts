@@ -29,16 +29,10 @@ export class Deletions {
   }
 
   #rowsOf(stream: StreamKey): readonly ActivityRow[] {
-    if (this.#byStream === null) {
-      this.#byStream = new Map();
-      for (const row of this.#activity.values()) {
-        if (!/Created|Deleted|action/.test(row.kind)) continue;
-        const key = streamOfPart(row.place);
-        const rows = this.#byStream.get(key) ?? [];
-        rows.push(row);
-        this.#byStream.set(key, rows);
-      }
-    }
+    this.#byStream ??= Map.groupBy(
+      this.#activity.values().filter(({ kind }) => /Created|Deleted|action/.test(kind)),
+      ({ place }) => streamOfPart(place),
+    );
     return this.#byStream.get(stream) ?? [];
   }
 }

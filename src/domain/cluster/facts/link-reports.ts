@@ -113,12 +113,7 @@ export function foldLeafs(links: LinkReports, { server, leafs }: LeafzReply, at:
 
 /** Groups routes by peer: ROUTEZ has a row for each pooled connection and each dedicated account connection. */
 export function routePeersOf(routes: readonly RouteFacts[]): readonly RoutePeer[] {
-  const peers = new Map<ServerId, RouteFacts[]>();
-  for (const route of routes) {
-    const same = peers.get(route.remoteId);
-    if (same) same.push(route);
-    else peers.set(route.remoteId, [route]);
-  }
+  const peers = Map.groupBy(routes, ({ remoteId }) => remoteId);
   return [...peers].map(([id, same]) => mergeRoutes(id, same)).sort((a, b) => (a.remoteId < b.remoteId ? -1 : 1));
 }
 

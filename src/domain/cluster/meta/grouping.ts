@@ -5,12 +5,7 @@ export function grouped<T, Key extends string | null>(
   items: readonly T[],
   keyOf: (item: T) => Key,
 ): readonly (readonly [Key, readonly T[]])[] {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    groups.set(key, [...(groups.get(key) ?? []), item]);
-  }
-  return [...groups].toSorted(([a], [b]) => byName(a, b));
+  return [...Map.groupBy(items, keyOf)].toSorted(([a], [b]) => byName(a, b));
 }
 
 /** Servers, zones and clusters without a name come last. */

@@ -100,6 +100,5 @@ export function shortestFloat(value: number): number {
 const maxShownBytes = 64;
 
 function hexOf(bytes: Uint8Array): string {
-  const digits = Array.from(bytes.subarray(0, maxShownBytes), (byte) => byte.toString(16).padStart(2, '0'));
-  return `0x${digits.join('')}${bytes.length > maxShownBytes ? '…' : ''}`;
+  return `0x${bytes.subarray(0, maxShownBytes).toHex()}${bytes.length > maxShownBytes ? '…' : ''}`;
 }

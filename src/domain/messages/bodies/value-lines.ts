@@ -53,6 +53,6 @@ function keyText(key: unknown): string {
 }
 
 function hexOf(bytes: Uint8Array): string {
-  const hex = Array.from(bytes.subarray(0, bytesShown), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const hex = bytes.subarray(0, bytesShown).toHex();
   return bytes.length > bytesShown ? `${hex}…` : hex;
 }

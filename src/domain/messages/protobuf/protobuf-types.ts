@@ -83,7 +83,7 @@ export class ProtobufTypes {
     const type = this.#registry.getMessage(name);
     if (type === undefined) return err(`unknown type ${name}`);
     try {
-      const { json, restore } = parseApartFromUnknown(withLongNumbersQuoted(text));
+      const { json, restore } = parseApartFromUnknown(text);
       const message = fromJson(type, json, { registry: this.#registry });
       restore(reflect(type, message));
       return ok(toBinary(type, message));
@@ -118,11 +118,3 @@ export class ProtobufTypes {
 }
 
 const detailOf = (error: unknown) => (error instanceof Error ? error.message : '');
-
-/** `JSON.parse` would round them. As strings, which the standard allows for any number, they stay exact. */
-function withLongNumbersQuoted(text: string): string {
-  const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
-  return text.replace(stringOrNumber, (token) =>
-    /^-?\d{16,20}$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token,
-  );
-}

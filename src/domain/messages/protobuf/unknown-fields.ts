@@ -1,6 +1,7 @@
 import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
 import type { ReflectMessage } from '@bufbuild/protobuf/reflect';
 import { BinaryReader, BinaryWriter, base64Decode, base64Encode } from '@bufbuild/protobuf/wire';
+import { isRounded } from '#domain/config/schema/json-text.ts';
 import { numberedFields } from '#domain/messages/bodies/protobuf-fields.ts';
 import { eachMessage } from './each-message.ts';
 
@@ -25,7 +26,9 @@ export function showUnknownFields(message: ReflectMessage, json: JsonValue, form
 export function parseApartFromUnknown(text: string) {
   const unknown = new Map<JsonObject, string>();
   // oxlint-disable-next-line typescript/consistent-type-assertions -- whatever `JSON.parse` returns is JSON
-  const json = JSON.parse(text, function (this: JsonObject, key, value: unknown) {
+  const json = JSON.parse(text, function (this: JsonObject, key, value: unknown, { source }) {
+    // The standard allows a string for any number.
+    if (isRounded(source)) return source;
     if (key !== unknownKey || typeof value !== 'string') return value;
     unknown.set(this, value);
     return undefined;

@@ -13,7 +13,7 @@ export function writeMessageLine(lines: JsonWriter, message: Omit<StreamMessage,
   lines.raw(',"subject":').string(subject).raw(headersIn(headers, headerBlock));
   const text = textOf(body);
   if (text !== null && isReadable(text)) lines.raw(',"body":').string(text);
-  else lines.raw(',"body_base64":').string(base64Of(body));
+  else lines.raw(',"body_base64":').string(body.toBase64());
   lines.raw('}\n');
 }
 
@@ -22,7 +22,7 @@ function headersIn(headers: MessageHeaders, block: Uint8Array): string {
   if (fields.length === 0 && block.length === 0) return ',"headers":[]';
   const usualBlock = `NATS/1.0\r\n${fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
   const isUsual = fields.length > 0 && textOf(block) === usualBlock;
-  return `,"headers":${oneLineJson(fields)}${isUsual ? '' : `,"headers_base64":"${base64Of(block)}"`}`;
+  return `,"headers":${oneLineJson(fields)}${isUsual ? '' : `,"headers_base64":"${block.toBase64()}"`}`;
 }
 
 /** What a file was meant to contain. */
@@ -69,11 +69,4 @@ export function summaryLine(selection: SavedSelection, progress: RangeProgress):
 
 export function lineOf(value: object): string {
   return `${oneLineJson(value)}\n`;
-}
-
-export function base64Of(bytes: Uint8Array): string {
-  const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += 8192)
-    parts.push(String(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8192))));
-  return btoa(parts.join(''));
 }

@@ -66,8 +66,7 @@ function bodyOf(jwt: string): Readonly<Record<string, unknown>> | null {
   const [, body, signature] = jwt.split('.');
   if (body === undefined || signature === undefined) return null;
   try {
-    const binary = atob(body.replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
+    const bytes = Uint8Array.fromBase64(body, { alphabet: 'base64url' });
     const claims: unknown = JSON.parse(new TextDecoder().decode(bytes));
     return isRecord(claims) ? claims : null;
   } catch {

@@ -1,5 +1,4 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 
 /** Tells a message from one that has its sequence in a channel that has started over. */
 export interface MessageStamp {
@@ -37,6 +36,6 @@ export class MessageDigest {
   }
 
   get hex(): string {
-    return bytesToHex(this.#hash.clone().digest());
+    return this.#hash.clone().digest().toHex();
   }
 }

@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 
 /** Servers allow 255 bytes, but use the name for a folder and in subjects with others. */
 const maxLength = 120;
@@ -27,7 +27,7 @@ export function distinctNames(wishes: readonly { readonly text: string; readonly
 }
 
 function shortHash(text: string): string {
-  return bytesToHex(sha256(utf8ToBytes(text)).subarray(0, 4));
+  return sha256(utf8ToBytes(text)).subarray(0, 4).toHex();
 }
 
 /** Where the copy publishes. On the channel's own subject, subscribers would get it and publishers could slip in. */

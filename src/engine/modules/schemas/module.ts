@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { AccountId } from '#domain/base/ids.ts';
 import { noSchemas, type ProtobufSchemas } from '#domain/messages/protobuf/schemas.ts';
@@ -24,7 +24,7 @@ const stored = v.fallback(
 
 /** An account's id may contain any character, and a document's name is that of a file. */
 const kindOf = (account: AccountId) => ({
-  name: `protobuf-${bytesToHex(sha256(utf8ToBytes(account))).slice(0, 32)}`,
+  name: `protobuf-${sha256(utf8ToBytes(account)).toHex().slice(0, 32)}`,
   version: 1,
 });
 

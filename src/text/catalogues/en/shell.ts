@@ -1,6 +1,7 @@
 /** The frame around every page: navigation, connection state and shortcuts. */
 export default {
   product: 'Conclave',
+  oldBrowser: 'This browser is too old. Conclave needs Chrome or Edge 140, Firefox 135, Safari 18.4, or newer.',
   skip: 'Skip to content',
   navigation: 'Main navigation',
   breadcrumbs: 'Breadcrumb',

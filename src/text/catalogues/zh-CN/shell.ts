@@ -1,5 +1,6 @@
 export default {
   product: 'Conclave',
+  oldBrowser: '此浏览器版本过旧。Conclave 需要 Chrome 或 Edge 140、Firefox 135、Safari 18.4 或更高版本。',
   skip: '跳到主要内容',
   navigation: '主导航',
   breadcrumbs: '面包屑导航',

@@ -8,14 +8,7 @@ import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
 export function streamFinder({ streams }: ClusterModel) {
   let byAccount: Map<AccountId, StreamModel[]> | undefined;
   return ({ id }: AccountUsage, { domain, tier }: Quota): readonly StreamModel[] => {
-    if (byAccount === undefined) {
-      byAccount = new Map();
-      for (const stream of streams.values()) {
-        const own = byAccount.get(stream.account);
-        if (own) own.push(stream);
-        else byAccount.set(stream.account, [stream]);
-      }
-    }
+    byAccount ??= Map.groupBy(streams.values(), ({ account }) => account);
     return (byAccount.get(id) ?? []).filter(
       (stream) => stream.domain === domain && (tier === null || tier === `R${stream.configuredReplicas ?? 0}`),
     );

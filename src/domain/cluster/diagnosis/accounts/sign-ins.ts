@@ -126,14 +126,7 @@ function ofEachUser(recent: readonly RefusedSignIn[], window: DurationMs, input:
 
 /** A client without a user is known by its address. */
 function byUser(refusals: readonly RefusedSignIn[]): ReadonlyMap<string, readonly RefusedSignIn[]> {
-  const groups = new Map<string, RefusedSignIn[]>();
-  for (const refusal of refusals) {
-    const user = refusal.user ?? refusal.address ?? '?';
-    const group = groups.get(user);
-    if (group) group.push(refusal);
-    else groups.set(user, [refusal]);
-  }
-  return groups;
+  return Map.groupBy(refusals, ({ user, address }) => user ?? address ?? '?');
 }
 
 function addressesOf(refusals: readonly RefusedSignIn[]): readonly string[] {

@@ -67,13 +67,10 @@ function forget(
   const expectedAfter = thresholdFor(thresholds, 'leaf-expected-after');
   const forgottenAfter = thresholdFor(thresholds, 'link-forgotten-after');
   // By accounts, the latest to connect last.
-  const connected = new Map<string, SeenLeaf[]>();
-  for (const leaf of [...seen.values()].sort((a, b) => a.firstSeen - b.firstSeen)) {
-    if (leaf.lastSeen !== asOf) continue;
-    const same = connected.get(leaf.accounts);
-    if (same) same.push(leaf);
-    else connected.set(leaf.accounts, [leaf]);
-  }
+  const connected = Map.groupBy(
+    [...seen.values()].filter(({ lastSeen }) => lastSeen === asOf).sort((a, b) => a.firstSeen - b.firstSeen),
+    ({ accounts }) => accounts,
+  );
   for (const { name, accounts, firstSeen, lastSeen } of gone) {
     const newest = connected.get(accounts)?.at(-1);
     if (newest && newest.firstSeen > firstSeen && newest.firstSeen >= lastSeen - expectedAfter) {

@@ -6,12 +6,7 @@ import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
 export type AdvisoriesOf = (consumer: ConsumerModel, from: number) => readonly FailureAdvisory[];
 
 export function byConsumer(advisories: readonly FailureAdvisory[]): AdvisoriesOf {
-  const index = new Map<ConsumerKey, FailureAdvisory[]>();
-  for (const advisory of advisories) {
-    const known = index.get(advisory.consumer);
-    if (known) known.push(advisory);
-    else index.set(advisory.consumer, [advisory]);
-  }
+  const index = Map.groupBy(advisories, ({ consumer }) => consumer);
   return ({ key, created }, from) =>
     index.get(key)?.filter(({ at, time }) => at >= from && (time ?? Infinity) >= (created ?? 0)) ?? [];
 }
