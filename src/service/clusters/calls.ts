@@ -2,7 +2,6 @@
  * All that passes between the service, which has the port and the people, and one of its clusters. It is plain data on a
  * message port, so that the cluster can have a thread of its own.
  */
-import type { MessagePort, Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import type { AuditedWallChange } from '#contract/features/routes.ts';
 import type { Person } from '#domain/session/access/roles.ts';
@@ -50,8 +49,14 @@ export interface ServiceCalls extends Terminal {
 /** The calls as the other side makes them: each returns a promise. */
 export type Remote<Calls extends object> = Pick<BirpcReturn<Calls>, keyof Calls>;
 
+/** What a `MessagePort` and a `Worker` have in common. */
+interface Port {
+  postMessage(message: unknown): void;
+  on(event: 'message', receive: (message: unknown) => void): unknown;
+}
+
 /** Calls arrive in order. Those from the other side wait for `own`. */
-export function linkOver<Other extends object>(port: MessagePort | Worker, own: () => object): Remote<Other> {
+export function linkOver<Other extends object>(port: Port, own: () => object): Remote<Other> {
   return createBirpc<Other>(
     {},
     {
