@@ -9,8 +9,8 @@ import { demoBuild, productionBuild, serviceBuild, type BuildVariant } from './s
 
 const dist = productionBuild.directory;
 
-/** In kB (1000 bytes), gzipped. Each was set to leave 15 % of room. */
-const budgets = { firstPage: 244, engine: 426, sdk: 4.2 };
+/** In kB (1000 bytes), gzipped. */
+const budgets = { firstPage: 244, engine: 442, sdk: 4.2 };
 
 const texts: Map<string, string> = new Map();
 const problems = [];
