@@ -1,4 +1,3 @@
-import type { AccountId } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { isSettled } from '#domain/cluster/model/failure-state.ts';
 import { isSent, type FailedMessage } from './tracked-message.ts';

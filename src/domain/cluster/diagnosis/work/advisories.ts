@@ -1,4 +1,3 @@
-import type { ConsumerKey } from '#domain/base/ids.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
 
