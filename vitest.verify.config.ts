@@ -28,7 +28,7 @@ export const projects = [
     name: 'older-servers',
     include: ['{src,scripts}/**/*.real.test.ts'],
     exclude: ['**/*.{crashes,verify}.real.test.ts'],
-    testNamePattern: new RegExp(`\\b(${olderLines.map(RegExp.escape).join('|')})\\b`),
+    testNamePattern: new RegExp(`\\b(${olderLines.map((line) => RegExp.escape(line)).join('|')})\\b`),
     ...mostlyWaiting,
   },
   // Those that are too slow for CI, on the newest line too.
