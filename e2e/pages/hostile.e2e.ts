@@ -87,12 +87,7 @@ test('hostile names of a cluster and of a server that is not responding are rend
 
 test('a hostile error response to an action is rendered as text', async ({ page, start }) => {
   const description = `<img src=x onerror="window.conclaveHurt=1">\u202e${'x'.repeat(4096)}`;
-  const world = await open(
-    page,
-    start,
-    generateCluster({ servers: 3, streams: 3, accounts: ['APP'], r3Share: 1 }),
-    1440,
-  );
+  const world = await open(page, start, generateCluster({ servers: 3, streams: 3, accounts: ['APP'], r3Share: 1 }));
   const type = 'io.nats.jetstream.api.v1.meta_leader_stepdown_response';
   world.server.switches.spoil.push({
     pattern: '$JS.API.META.LEADER.STEPDOWN',
