@@ -140,3 +140,11 @@ test('an invalid --config is refused, because it may have been meant to require 
   const file = save('config.json', '{ "audit": { "policy": "mandatory" } }');
   await expectRefusal(['--context', 'prod', '--config', file], '"audit.policy" has a wrong value', 'Correct it');
 });
+
+test('an older Node is refused, and `check` then says that it cannot tell', async () => {
+  const older = save('older.cjs', "Object.defineProperty(process.versions, 'node', { value: '24.1.0' });");
+  const options = { env: { ...atHome().env, NODE_OPTIONS: `--require=${older}` } };
+  const refusal = { stderr: expect.stringContaining('Node 26 or newer') as unknown };
+  expect(await runConclave([...usual, '--context', 'prod'], options)).toMatchObject({ code: 1, ...refusal });
+  expect(await runConclave(['check', '--context', 'prod'], options)).toMatchObject({ code: 3, ...refusal });
+});

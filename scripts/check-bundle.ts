@@ -2,10 +2,11 @@
  * Checks the production build against its size budgets and verifies that read-only entry points contain no mutating
  * code, and that nothing of the demo is released. A document's imports are traced through Vite's manifest, a worker's through its import statements.
  */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import type { Manifest } from 'vite';
 import { changingSubject } from './changing-subject.ts';
-import { demoBuild, productionBuild, serviceBuild, type BuildVariant } from './setup/build.ts';
+import { demoBuild, ensureEveryBuild, productionBuild, serviceBuild, type BuildVariant } from './setup/build.ts';
 
 const dist = productionBuild.directory;
 
@@ -14,14 +15,8 @@ const budgets = { firstPage: 244, engine: 442, sdk: 4.2 };
 
 const texts: Map<string, string> = new Map();
 const problems = [];
-if (![productionBuild, demoBuild, serviceBuild].every(({ directory }) => existsSync(directory))) {
-  console.error('a build is missing: `npm test` makes all three, and then runs this check');
-  process.exit(1);
-}
-const manifest: Record<
-  string,
-  { file: string; name?: string; imports?: string[]; dynamicImports?: string[]; css?: string[] }
-> = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8'));
+await ensureEveryBuild();
+const manifest = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8')) as Manifest;
 const assets = readdirSync(`${dist}/assets`);
 
 const first = closure('index.html', false);

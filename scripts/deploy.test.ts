@@ -1,6 +1,7 @@
 /** The deployment examples repeat what the code defines, and nothing else would notice if they fell behind. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import schema from '../deploy/helm/conclave/values.schema.json';
 import { name, version } from '../package.json';
 import { readConfig } from '#domain/session/installation/config.ts';
 import { readCommandLine } from '#service/command-line.ts';
@@ -61,9 +62,9 @@ test.each([
 test('the variables of the containers and the options of the chart exist', () => {
   const options = found(usage, /--([a-z-]+)/g);
   expect(options.map(variableOf)).toEqual(expect.arrayContaining(found(everything, /(CONCLAVE_(?!TOKEN\b)\w+)/g)));
-  const { properties, definitions } = JSON.parse(deployed('helm/conclave/values.schema.json'));
+  const { properties, definitions } = schema;
   expect(options).toEqual(
-    expect.arrayContaining([...properties.options.propertyNames.anyOf[0].enum, ...definitions.fileOption.enum]),
+    expect.arrayContaining([...properties.options.propertyNames.anyOf[0]!.enum!, ...definitions.fileOption.enum]),
   );
 });
 

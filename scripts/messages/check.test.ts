@@ -10,8 +10,8 @@ const chinese = { 'a:title': '流', 'a:lag_other': '{{count}} 个条目' };
 
 /** The problems found in a small, valid sample app after the given changes. `undefined` removes a message. */
 function problems({ en = {}, zh = {}, code = '' } = {}) {
-  const catalogue = (messages: Record<string, string>) =>
-    new Map(Object.entries(messages).filter(([, text]) => text !== undefined));
+  const catalogue = (messages: Record<string, string | undefined>) =>
+    new Map(Object.entries(messages).flatMap(([key, text]) => (text === undefined ? [] : [[key, text] as const])));
   return checkMessages(
     new Map([
       ['en', catalogue({ ...english, ...en })],

@@ -52,7 +52,7 @@ function isMessage(node: ts.Node | undefined): boolean {
 
 function initializerOf(name: ts.Identifier) {
   for (let scope = name.parent; !ts.isSourceFile(scope); scope = scope.parent) {
-    if (ts.isFunctionLike(scope) && scope.parameters.some((one) => one.name.getText() === name.text)) break;
+    if (ts.isFunctionLikeDeclaration(scope) && scope.parameters.some((one) => one.name.getText() === name.text)) break;
     if (!ts.isBlock(scope) && !ts.isCaseClause(scope)) continue;
     const declaration = scope.statements
       .filter(ts.isVariableStatement)
@@ -76,9 +76,10 @@ function partsJoinedBy(node: ts.Node): readonly ts.Node[] {
 function valuesOf(call: ts.CallExpression) {
   const values = call.arguments[1];
   if (values === undefined || !ts.isObjectLiteralExpression(values)) return [];
-  return values.properties.map((property) =>
-    ts.isPropertyAssignment(property) ? property.initializer : property.name,
-  );
+  return values.properties.flatMap((property) => {
+    if (ts.isPropertyAssignment(property)) return property.initializer;
+    return ts.isShorthandPropertyAssignment(property) ? property.name : [];
+  });
 }
 
 /**

@@ -40,5 +40,5 @@ function valuesGivenWith(key: ts.Node): string[] | null {
   const values = call.arguments[1];
   if (values === undefined) return [];
   if (!ts.isObjectLiteralExpression(values) || values.properties.some(ts.isSpreadAssignment)) return null;
-  return values.properties.map((property) => property.name?.getText() ?? '');
+  return values.properties.flatMap((property) => (ts.isSpreadAssignment(property) ? [] : property.name.getText()));
 }

@@ -57,6 +57,10 @@ export async function ensureBuild({ args, directory }: BuildVariant): Promise<bo
   return true;
 }
 
+export async function ensureEveryBuild(): Promise<void> {
+  for (const build of [productionBuild, demoBuild, serviceBuild]) await ensureBuild(build);
+}
+
 /** Pages and engines communicate only within one build, so the name changes with every change to the source. */
 export function buildName() {
   return process.env['CONCLAVE_BUILD'] ?? fingerprint(buildInputs()).slice(0, 16);

@@ -33,6 +33,8 @@ export function isInstalled(folder: string): boolean {
 
 /** @returns by path */
 function packagesIn(lockFile: string) {
-  const { packages } = JSON.parse(readFileSync(lockFile, 'utf8')) as { packages: Record<string, { version: string; optional?: boolean }> };
+  const { packages } = JSON.parse(readFileSync(lockFile, 'utf8')) as {
+    packages: Record<string, { version: string; optional?: boolean }>;
+  };
   return new Map(Object.entries(packages));
 }

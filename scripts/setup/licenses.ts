@@ -40,7 +40,10 @@ export function licensePlugins(unseen: readonly string[] = []): { collect: () =>
 
 /** @param folder of a package */
 function noticeOf(folder: string) {
-  const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8')) as Record<'name' | 'version' | 'license', string>;
+  const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8')) as Record<
+    'name' | 'version' | 'license',
+    string
+  >;
   const texts = readdirSync(folder)
     .filter((file) => /^(licen[cs]e|copying|notice)/i.test(file))
     .map((file) => readFileSync(`${folder}/${file}`, 'utf8').trim());

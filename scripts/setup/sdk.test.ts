@@ -5,9 +5,9 @@ import { sdkFiles } from './sdk.ts';
 test('the SDK loads without a DOM, has self-contained types, and matches its hash', { timeout: 60_000 }, async () => {
   const files = await sdkFiles();
   const code = files['conclave-embed.js'];
-  expect(Object.keys(await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`))).toEqual([
-    'mount',
-  ]);
+  expect(
+    Object.keys((await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)) as object),
+  ).toEqual(['mount']);
   expect(code).not.toMatch(/console\.\w+\(|innerHTML/);
   expect(files['conclave-embed.d.ts']).toContain('export declare function mount');
   expect(files['conclave-embed.d.ts']).not.toMatch(/from '|import\(/);

@@ -1,9 +1,9 @@
-import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '#scripts/setup/build.ts';
+import { ensureEveryBuild } from '#scripts/setup/build.ts';
 import { ensureChromium } from '#scripts/setup/chromium.ts';
 
 /** A global set-up: the builds, and a Chromium, whose path the workers inherit. */
 export default async function prepareBrowser(): Promise<void> {
-  for (const build of [productionBuild, demoBuild, serviceBuild]) await ensureBuild(build);
+  await ensureEveryBuild();
   const path = await ensureChromium();
   if (path !== undefined) process.env['CHROMIUM_PATH'] = path;
 }

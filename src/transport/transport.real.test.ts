@@ -14,9 +14,6 @@ import { subject } from './subject.ts';
 import type { ConnectOptions, LinkProblem, Transport } from './transport.ts';
 import { contentEncodingOf } from './unpack.ts';
 
-// Node 20 has no built-in WebSocket.
-vi.stubGlobal('WebSocket', NodeWebSocket);
-
 /** Connects from an origin that the server does not allow. */
 class StrangerWebSocket extends NodeWebSocket {
   constructor(url: string) {
@@ -184,7 +181,7 @@ describe('a cluster of three real servers', () => {
     expect(await problem({ urls: [tls], credentials })).toMatchObject({ code: 'unreachable', url: `${tls}/` });
     vi.stubGlobal('WebSocket', StrangerWebSocket);
     const strange = await problem({ urls: [url('n1')], credentials });
-    vi.stubGlobal('WebSocket', NodeWebSocket);
+    vi.unstubAllGlobals();
     expect(strange).toMatchObject({ code: 'unreachable', url: `${url('n1')}/` });
   });
 

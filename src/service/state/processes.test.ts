@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,8 +11,6 @@ import { temporaryFolder } from '#testing/state-folder.ts';
 import { openStateFolder, runningAt } from './state-folder.ts';
 
 const outDir = mkdtempSync(join(tmpdir(), 'state-holder-'));
-/** A Node 20 that is built against a newer libuv cannot give up root by itself, so it is started without. */
-const staysRoot = process.getuid?.() === 0 && spawnSync(process.execPath, ['-e', 'process.setuid(0)']).status !== 0;
 
 beforeAll(async () => {
   const ssr = fileURLToPath(new URL('../../testing/state-holder.ts', import.meta.url));
@@ -31,7 +29,6 @@ afterAll(() => rmSync(outDir, { recursive: true }));
 async function holder(path: string, task = '') {
   const child = spawn(process.execPath, [join(outDir, 'holder.mjs'), path, task], {
     stdio: ['pipe', 'pipe', 'inherit'],
-    ...(task === 'unprivileged' && staysRoot && { uid: 65_534 }),
   });
   const exited = once(child, 'exit');
   const kill = async () => {
@@ -41,7 +38,7 @@ async function holder(path: string, task = '') {
   onTestFinished(kill);
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   /** `null` after the last line. */
-  const next = async () => JSON.parse(((await lines.next()).value as string | undefined) ?? 'null') as string | null;
+  const next = async () => JSON.parse((await lines.next()).value ?? 'null') as string | null;
   expect(await next()).toBe('ready');
   const open = () => {
     child.stdin.write('open\n');

@@ -124,7 +124,7 @@ test.prop([someSubjects, someSubjects, someSubjects])(
   },
 );
 
-const someEntries = fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.constantFrom('1', '2', '3'));
+const someEntries = fc.dictionary(fc.constantFrom<string>('a', 'b', 'c'), fc.constantFrom('1', '2', '3'));
 
 test.prop([someEntries, someEntries, someEntries])(
   'each choice has all changes from its own side and the non-conflicting ones from the other',
@@ -134,7 +134,7 @@ test.prop([someEntries, someEntries, someEntries])(
       [typed, present, merged.typed],
       [present, typed, merged.present],
     ] as const) {
-      const expected = (['a', 'b', 'c'] as const).flatMap((key) => {
+      const expected = ['a', 'b', 'c'].flatMap((key) => {
         const value = own[key] === before[key] ? other[key] : own[key];
         return value === undefined ? [] : [[key, value]];
       });
