@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { holderOf, sampleServers } from '#testing/monitoring.ts';
-import { goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console.ts';
+import { expectMetaLeader, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console.ts';
 import { after, recordMarks } from './support/marks.ts';
 import { expect, test } from './support/test.ts';
 import { heal, hearAdvisories, startWorld, type World } from './support/world.ts';
@@ -51,6 +51,16 @@ test('after kill -9 of a stream leader, the row shows no leader until a new one 
   expect(elected()).toEqual(expect.arrayContaining(named.filter((name) => name !== '')));
   await advisories.close();
 });
+
+test(
+  'after kill -9, the meta leader is never shown as healthy until it restarts with its data',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const leader = await world.cluster.waitForMetaLeader();
+    await expectSilentAndBack(page, leader);
+    await expectMetaLeader(world.cluster, page.getByTestId('meta-leader'));
+  },
+);
 
 test('a clean shutdown is distinguished from a crash', { tag: '@verify' }, async ({ page }) => {
   await world.cluster.stop('n4');
@@ -129,6 +139,25 @@ test(
 
 const recordServers = (page: Page) =>
   recordMarks(page, '[data-testid="server-row"]', 'data-server', ['data-state', 'data-presence']);
+
+/** Kills a server, restarts it, and checks every state that the page showed in between. */
+async function expectSilentAndBack(page: Page, name: string) {
+  const marks = await recordServers(page);
+  const killedAt = Date.now();
+  await world.cluster.kill(name);
+  await expect(serverRow(page, name)).toHaveAttribute('data-presence', 'silent');
+  await world.cluster.waitForMetaLeader();
+  const startedAt = Date.now();
+  await world.cluster.start(name);
+  await expect(serverRow(page, name)).toHaveAttribute('data-presence', 'answering');
+
+  const said = after(await marks.entries(), name, killedAt).filter(({ at }) => at < startedAt);
+  const silent = said.findIndex(({ values }) => values['data-presence'] === 'silent');
+  const states = said.slice(silent).map(({ values }) => values['data-state']);
+  expect(states).not.toEqual([]);
+  expect(states).not.toContain('ok');
+  await expect(serverRow(page, name)).toHaveAttribute('data-state', 'ok', { timeout: 30_000 });
+}
 
 async function expectAllAnswering(page: Page) {
   await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
