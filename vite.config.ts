@@ -66,7 +66,7 @@ export default defineConfig({
     },
   },
   build: {
-    // The same as in docs/reference/compatibility.md. `render` in src/app/start.tsx turns older ones away.
+    // The same as in docs/reference/compatibility.md. src/app/old-browser.ts turns older ones away.
     target: ['chrome140', 'firefox135', 'safari18.4'],
     manifest: true,
     // Inlined assets would be data: URLs, which the policy forbids.

@@ -142,7 +142,10 @@ test('an invalid --config is refused, because it may have been meant to require 
 });
 
 test('an older Node is refused, and `check` then says that it cannot tell', async () => {
-  const older = save('older.cjs', "Object.defineProperty(process.versions, 'node', { value: '24.1.0' });");
+  const older = save(
+    'older.cjs',
+    "Object.defineProperty(process.versions, 'node', { value: '24.1.0' }); delete Uint8Array.prototype.toHex;",
+  );
   const options = { env: { ...atHome().env, NODE_OPTIONS: `--require=${older}` } };
   const refusal = { stderr: expect.stringContaining('Node 26 or newer') as unknown };
   expect(await runConclave([...usual, '--context', 'prod'], options)).toMatchObject({ code: 1, ...refusal });

@@ -1,6 +1,5 @@
 import '#ui/styles/index.css';
 import { RouterProvider } from '@tanstack/react-router';
-import i18next from 'i18next';
 import { StrictMode, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { invariant } from '#lib/invariant.ts';
@@ -10,13 +9,13 @@ import { EngineProvider } from '#state/engine/engine-context.tsx';
 import { engineHome } from '#state/engine/engine-home.ts';
 import { workerSpawner } from '#state/engine/spawn-worker.ts';
 import { readInstallation } from '#state/installation.ts';
-import { translate } from '#text/translator.ts';
 import { keepFocus } from '#ui/keep-focus.ts';
 import { Connect, loadDemo } from './connect.tsx';
 import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen.ts';
 import { Gate } from './gate.tsx';
 import { preferredLanguage } from './i18n/language.ts';
 import { showLanguage, startI18n } from './i18n/start.ts';
+import { isOldBrowser, refuseOldBrowser } from './old-browser.ts';
 import { makeRouter } from './router.tsx';
 import { LeaveGuard } from './shell/leave-guard.tsx';
 
@@ -27,6 +26,7 @@ declare const __BUILD__: string;
  * names.
  */
 export async function start(engineUrl: string, shell: ReactNode, user: WantedUser = 'system'): Promise<void> {
+  if (isOldBrowser()) return refuseOldBrowser();
   const messages = startI18n().then(() => showLanguage(preferredLanguage()));
   const [{ connect, open }] = await Promise.all([
     engineHome() === 'service' ? withService(messages) : withWorker(engineUrl, user, shell),
@@ -46,11 +46,6 @@ export async function start(engineUrl: string, shell: ReactNode, user: WantedUse
 export function render(client: EngineClient, content: ReactNode): void {
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
-  // Without these, replies would be taken for malformed, and figures would be missing.
-  if (!('fromBase64' in Uint8Array && 'rawJSON' in JSON)) {
-    root.textContent = translate(i18next.t)('shell:oldBrowser');
-    return;
-  }
   keepFocus();
   createRoot(root).render(
     <StrictMode>

@@ -1,7 +1,8 @@
+import './require-node.ts';
 import { setMaxListeners } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
-import { engines, name, version } from '../../package.json';
+import { name, version } from '../../package.json';
 import type { DurationMs } from '#domain/base/time.ts';
 import { systemClock } from '#engine/system-clock.ts';
 import { ok, type Result } from '#lib/result.ts';
@@ -42,14 +43,6 @@ else runClusterThread(parentPort, workerData as ThreadSetup);
 
 async function runProgram(): Promise<void> {
   const args = process.argv.slice(2);
-  // When it installs a packed file, npm only warns of an older Node.
-  const oldestNode = Number(engines.node.replace('>=', ''));
-  if (Number.parseInt(process.versions.node) < oldestNode)
-    fail(
-      { problem: `This is Node ${process.versions.node}.`, next: `Run Conclave with Node ${oldestNode} or newer.` },
-      args,
-      terminal,
-    );
   const line = readCommandLine(args, process.env);
   const log = line.ok ? logOf(line.value) : terminal;
   for (const doubt of doubtsAboutVariables(process.env)) log.warn(doubt, atStart);

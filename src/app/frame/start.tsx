@@ -9,6 +9,7 @@ import { embedMessages } from '#text/catalogues/embed-messages.ts';
 import { setMessageContext } from '#ui/translate.ts';
 import { preferredLanguage } from '#app/i18n/language.ts';
 import { addMessages, showLanguage, startI18n } from '#app/i18n/start.ts';
+import { isOldBrowser, refuseOldBrowser } from '#app/old-browser.ts';
 import { focusEdge, reportFocusExit, reportHeight, watchWidth } from './frame-layout.ts';
 import { pageInHost } from './frame-routes.ts';
 import { FrameSession, type SessionMessage } from './frame-session.tsx';
@@ -33,6 +34,7 @@ export interface FrameCode {
 /** Boots a frame. `loadCode` is the entry's, which alone may name code that writes. */
 export async function startFrame(loadCode: (isReadOnly: boolean) => Promise<FrameCode>): Promise<void> {
   confineStorage(null);
+  if (isOldBrowser()) return refuseOldBrowser();
   const [origins] = await Promise.all([readFrameOrigins(), startMessages()]);
   const hasHost = parent !== window;
   const link = new HostLink(window);

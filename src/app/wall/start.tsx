@@ -12,6 +12,7 @@ import { readWallSettings } from '#widgets/wall/wall-settings.ts';
 import { loadDemo } from '#app/connect.tsx';
 import { preferredLanguage } from '#app/i18n/language.ts';
 import { loadPageMessages, showLanguage, startI18n } from '#app/i18n/start.ts';
+import { isOldBrowser, refuseOldBrowser } from '#app/old-browser.ts';
 import { joinService, prepareForService } from '#app/service/start.tsx';
 import { render, start } from '#app/start.tsx';
 import { Monitor, type MonitorProps } from './monitor.tsx';
@@ -23,6 +24,7 @@ declare const __BUILD__: string;
 
 /** Boots `wall.html`. Nothing is loaded later, because an upgraded service no longer has the files of this build. */
 export async function startWall(engineUrl: string): Promise<void> {
+  if (isOldBrowser()) return refuseOldBrowser();
   // Decided by `wall-init.js`.
   if (!('wall' in document.documentElement.dataset)) return start(engineUrl, <RoutedWall />, 'observer');
   addEventListener('hashchange', () => {

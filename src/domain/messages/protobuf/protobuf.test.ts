@@ -42,6 +42,13 @@ describe('editing as JSON', () => {
     });
   });
 
+  it('keeps a number beyond 64 bits a number in a Struct', async () => {
+    const source = 'import "google/protobuf/struct.proto"; message A { google.protobuf.Struct s = 1; }';
+    const types = new ProtobufTypes(await compiled(proto('a.proto', source)));
+    const bytes = valueOf(types.encode('A', '{"s": {"x": 100000000000000000000}}'));
+    expect(valueOf(types.decode('A', bytes))).toEqual({ s: { x: 1e20 } });
+  });
+
   it('keeps the fields that an older schema lacks, each with its own object', async () => {
     const older = new ProtobufTypes(
       await compiled(

@@ -27,8 +27,8 @@ export function parseApartFromUnknown(text: string) {
   const unknown = new Map<JsonObject, string>();
   // oxlint-disable-next-line typescript/consistent-type-assertions -- whatever `JSON.parse` returns is JSON
   const json = JSON.parse(text, function (this: JsonObject, key, value: unknown, { source }) {
-    // The standard allows a string for any number.
-    if (isRounded(source)) return source;
+    // The standard allows a string for a 64-bit integer. A longer number is a double, and in a Struct must stay a number.
+    if (isRounded(source) && Math.abs(Number(source)) <= 2 ** 64) return source;
     if (key !== unknownKey || typeof value !== 'string') return value;
     unknown.set(this, value);
     return undefined;
