@@ -3,7 +3,8 @@ import { fullySupported, olderLines } from './scripts/nats-server/lines.ts';
 import { common } from './vitest.config.ts';
 
 const everyServer = 'scripts/test/every-server.ts';
-const mostlyWaiting = { globalSetup: everyServer, isolate: false, maxWorkers: 4, sequence: { groupOrder: 1 } };
+const underTraffic = 'src/testing/{handovers,resend}/*.crashes.real.test.ts';
+const mostlyWaiting = { globalSetup: everyServer, isolate: false, maxWorkers: 3, sequence: { groupOrder: 1 } };
 
 /** `npm run verify NAME` runs the project `NAME`, and any that are called `NAME/…`. */
 export const projects = [
@@ -15,12 +16,20 @@ export const projects = [
     env: { CONCLAVE_PLAN_LINE: line },
   })),
 
-  // Actions and monitoring while servers or the service are killed, and while disks are full or damaged.
+  // Long actions while servers or the service are killed, and while disks are full or damaged.
   {
     name: 'crashes',
     include: ['src/**/*.crashes.real.test.ts'],
+    exclude: [underTraffic],
+    ...mostlyWaiting,
+  },
+  // The applications of one of these keep two cores busy.
+  {
+    name: 'crashes/under-traffic',
+    include: [underTraffic],
     globalSetup: [everyServer, 'scripts/test/service.ts'],
-    maxWorkers: 4,
+    maxWorkers: 1,
+    sequence: { groupOrder: 2 },
   },
 
   // The tests of CI on real servers, with the older release lines that they name.

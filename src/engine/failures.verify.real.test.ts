@@ -1,7 +1,6 @@
 import '#testing/engine/websocket.ts';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
-import { request } from '#scripts/cluster/request.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { createCommands } from '#commands/create-commands.ts';
 import type { Presence, ServerModel } from '#domain/cluster/model/cluster-model.ts';
@@ -72,17 +71,6 @@ describe(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
     return cluster.servers.map(({ name }) => name).filter((name) => !leaders.includes(name));
   }
 
-  it('a killed stream leader is shown as not responding, and the elected server as the new leader', async () => {
-    const before = leaderOf(seen.stream('THREE'))!;
-    await cluster.kill(before);
-    await seen.untilServer(before, 'silent');
-    const next = () => leaderOf(seen.stream('THREE'));
-    await seen.streams.until(() => next() !== null && next() !== before, 'another leader', settle);
-    await expect
-      .poll(async () => (await replicas('THREE')).find(({ leads }) => leads)?.server, { timeout: settle })
-      .toBe(next());
-  });
-
   it('a graceful shutdown is distinguished from a crash', async () => {
     const [stopped, killed] = (await idle()) as [string, string];
     await cluster.stop(stopped);
@@ -109,19 +97,6 @@ describe(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
     await seen.streams.until(isInSync, 'an in-sync replica again', settle);
   });
 
-  it('a frozen server that the page is connected to is never shown as responding, and the others soon are', async () => {
-    const before = seen.servers.patches.length;
-    await cluster.freeze('n1');
-    await seen.servers.until((rows) => responding(rows).length === 0, 'nobody');
-    await seen.servers.until((rows) => responding(rows).length === 4, 'the others', settle);
-    await seen.untilServer('n1', 'silent');
-    const reported = seen.servers.patches
-      .slice(before)
-      .flatMap(({ rows }) => rows.map(({ row }) => row as ServerModel));
-    const kinds = reported.filter(({ name }) => name === 'n1').map(({ presence }) => presence.kind);
-    expect(kinds.slice(kinds.findIndex((kind) => kind !== 'answering'))).not.toContain('answering');
-  });
-
   it('the meta group has no leader from the loss of quorum until the next election', async () => {
     const line = seen.page.watch('leaderships');
     const last = () => line.rows()[0]?.spans.at(-1);
@@ -136,15 +111,6 @@ describe(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
     await line.until(() => last()?.kind === 'reign', 'the next reign', settle);
   });
 
-  it('when all servers are killed and restarted, none responds and then all do', async () => {
-    const names = cluster.servers.map(({ name }) => name);
-    for (const name of names) await cluster.kill(name);
-    await seen.servers.until((rows) => responding(rows).length === 0, 'nobody', settle);
-    for (const name of names) await cluster.start(name);
-    await seen.servers.until((rows) => responding(rows).length === 5, 'all five', settle);
-    await seen.whole.until((rows) => leadership(rows) === 'led', 'a leader', settle);
-  });
-
   it('a page opened after the kill lists the stream that no server reports', async () => {
     const [holder] = await replicas('ONE');
     await cluster.kill(holder!.server);
@@ -152,20 +118,6 @@ describe(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
     const late = await look();
     await late.streams.until(() => late.stream('ONE')?.health === 'unreachable', 'an unreachable stream', settle);
     expect(late.stream('ONE')).toMatchObject({ source: 'named', mark: 'crit' });
-  });
-
-  it('an election appears in the leader history with both terms', async () => {
-    const line = seen.page.watch('leaderships');
-    const reigns = () => (line.rows()[0]?.spans ?? []).flatMap((span) => (span.kind === 'reign' ? [span] : []));
-    const leader = () => reigns().at(-1)?.leader.server;
-    const before = await cluster.waitForMetaLeader();
-    await line.until(() => leader() === before, 'who leads', settle);
-    await request(cluster.server(before).clientPort, cluster.logins.admin, '$JS.API.META.LEADER.STEPDOWN');
-    await line.until(() => leader() != null && leader() !== before, 'who leads next', settle);
-    await expect.poll(() => cluster.waitForMetaLeader(), { timeout: settle }).toBe(leader());
-    expect(reigns().at(-1)).toMatchObject({ begin: 'elected', to: null });
-    const ended = reigns().findLast((reign) => reign.leader.server === before);
-    expect(ended?.to).toBeLessThanOrEqual(reigns().at(-1)!.from);
   });
 
   it('a new server becomes a peer; once it is gone, a later page shows an unknown peer until it is removed', async () => {

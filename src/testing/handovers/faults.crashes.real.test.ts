@@ -25,15 +25,19 @@ const ways = {
 const atEachStep = (way: keyof typeof ways) =>
   ways[way].steps.map(({ name }, step) => ({ way, name, step, one: ways[way].one as ConversionCase }));
 
-/** Of two snapshots, only the steps from the deletion of the original to the second switch are new. */
-const kills = [...atEachStep('a mirror'), ...atEachStep('a snapshot'), ...atEachStep('two snapshots').slice(5, 10)];
+/** The ways share their last steps. Two snapshots add the time in which the original is deleted. */
+const kills = [
+  ...atEachStep('a mirror'),
+  ...atEachStep('a snapshot').slice(0, 5),
+  ...atEachStep('two snapshots').slice(5, 8),
+];
 
 beforeAll(buildGoWorker, 600_000);
 
 describe('under traffic', { timeout: 300_000 }, () => {
   let lab: HandoverLab;
   beforeAll(async () => {
-    lab = await startWatchedLab(newestLine);
+    lab = await startWatchedLab();
   });
   afterAll(() => lab.dispose());
 

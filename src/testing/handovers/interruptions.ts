@@ -1,7 +1,7 @@
 /** Interrupts a conversion at a chosen step, and lets it go on. */
 import { expect } from 'vitest';
 import { waitFor } from '#scripts/cluster/wait.ts';
-import type { Line } from '#scripts/nats-server/lines.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 import type { Handover, HandoverChoices } from '#domain/handovers/handover.ts';
 import { connectNatsJs } from '#testing/resend/applications.ts';
 import { keyOf } from './conversion.ts';
@@ -11,8 +11,8 @@ import { ask } from './traffic.ts';
 export const three = { names: ['n1', 'n2', 'n3'] };
 
 /** Three servers, on which a first handover has created the file that the others are watched in. */
-export async function startWatchedLab(line: Line): Promise<HandoverLab> {
-  const lab = await startLab(line, { home: three });
+export async function startWatchedLab(): Promise<HandoverLab> {
+  const lab = await startLab(newestLine, { home: three });
   const client = await connectNatsJs(lab.clusters.home, 'n1');
   await ask(client, 'STREAM.CREATE.FIRST', { name: 'FIRST' }).finally(() => client.close());
   const to = { cluster: null, stream: keyOf('SECOND') };

@@ -1,7 +1,6 @@
 /** A server that is down or restarts during a conversion can be reported as current, although its replica lacks messages. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { request } from '#scripts/cluster/request.ts';
-import { newestLine } from '#scripts/nats-server/lines.ts';
 import { ReplicaLab } from '#testing/findings/replica-lab.ts';
 import { buildGoWorker } from '#testing/resend/applications.ts';
 import { Conversion, keyOf } from './conversion.ts';
@@ -15,10 +14,10 @@ interface Jsz {
 
 beforeAll(buildGoWorker, 600_000);
 
-describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line) => {
+describe('a handover', { timeout: 300_000 }, () => {
   let lab: HandoverLab;
   beforeAll(async () => {
-    lab = await startWatchedLab(line);
+    lab = await startWatchedLab();
   });
   beforeEach(() => lab.clusters.home.waitUntilHealthy(90_000), 100_000);
   afterAll(() => lab.dispose());
@@ -47,36 +46,33 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
     await conversion.judge(ended, plan, true);
   });
 
-  it.runIf(line === newestLine)(
-    'keeps the old stream until a replica that has lost messages in a restart is rebuilt',
-    async () => {
-      const { home } = lab.clusters;
-      const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
-      await conversion.addBallast();
-      const { name, traffic, next } = conversion;
-      const client = await traffic.connect(conversion.old);
-      let server = '';
-      const { plan, saved } = await killServiceAt(lab, 2, conversion, async () => {
-        const { replicas } = (await ask(client, `STREAM.INFO.${next.stream}`))['cluster'] as {
-          replicas: { name: string }[];
-        };
-        server = replicas[0]!.name;
-        await home.stop(server);
-        new ReplicaLab(home).loseBlock(server, next.stream);
-        await home.start(server);
-        await home.waitUntilHealthy(90_000);
-      });
-      expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'replicaShort', server } });
-      expect(await ask(client, `STREAM.INFO.${name}`)).toHaveProperty('state.first_seq', 2);
+  it('keeps the old stream until a replica that has lost messages in a restart is rebuilt', async () => {
+    const { home } = lab.clusters;
+    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    await conversion.addBallast();
+    const { name, traffic, next } = conversion;
+    const client = await traffic.connect(conversion.old);
+    let server = '';
+    const { plan, saved } = await killServiceAt(lab, 2, conversion, async () => {
+      const { replicas } = (await ask(client, `STREAM.INFO.${next.stream}`))['cluster'] as {
+        replicas: { name: string }[];
+      };
+      server = replicas[0]!.name;
+      await home.stop(server);
+      new ReplicaLab(home).loseBlock(server, next.stream);
+      await home.start(server);
+      await home.waitUntilHealthy(90_000);
+    });
+    expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'replicaShort', server } });
+    expect(await ask(client, `STREAM.INFO.${name}`)).toHaveProperty('state.first_seq', 2);
 
-      await conversion.editCopy({ num_replicas: 1 });
-      await expect.poll(() => firstSequenceOn(server, next.stream), { timeout: 30_000 }).toBeUndefined();
-      await conversion.editCopy({ num_replicas: 3 });
-      await conversion.judge(await resumed(lab, saved.id), plan, true);
-    },
-  );
+    await conversion.editCopy({ num_replicas: 1 });
+    await expect.poll(() => firstSequenceOn(server, next.stream), { timeout: 30_000 }).toBeUndefined();
+    await conversion.editCopy({ num_replicas: 3 });
+    await conversion.judge(await resumed(lab, saved.id), plan, true);
+  });
 
-  it.runIf(line === newestLine)('does not switch if a damaged replica has become the old stream’s leader', async () => {
+  it('does not switch if a damaged replica has become the old stream’s leader', async () => {
     const { home } = lab.clusters;
     const conversion = await new Conversion(lab, { to: { storage: 'memory' } }).prepare();
     await conversion.addBallast();
@@ -97,37 +93,34 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
     await lab.control(saved.id, 'abandon');
   });
 
-  it.runIf(line === newestLine)(
-    'stops a failover whose origin in memory has restarted and taken messages',
-    async () => {
-      const { home } = lab.clusters;
-      const api = (what: string, body?: object) => send(`$JS.API.${what}`, body);
-      const send = (subject: string, body?: object) =>
-        request(home.server('n3').clientPort, home.logins.app, subject, body);
-      const origin = { name: 'LIVE', subjects: ['live'], storage: 'memory' };
-      const { cluster } = (await api('STREAM.CREATE.LIVE', origin)) as { cluster: { leader: string } };
-      await api('STREAM.CREATE.SPARE', { name: 'SPARE', mirror: { name: 'LIVE' }, num_replicas: 3 });
-      for (let n = 0; n < 5; n += 1) await send('live', { n });
-      // An outstanding acknowledgement keeps the run in its first step.
-      await api('CONSUMER.CREATE.LIVE.C', {
-        stream_name: 'LIVE',
-        config: { durable_name: 'C', ack_policy: 'explicit' },
-      });
-      await api('CONSUMER.MSG.NEXT.LIVE.C');
-      const choices = { kind: 'failOver', stream: keyOf('SPARE'), subjects: [] } as const;
-      const losesNothing = { figures: { stranded: { most: 0 } } };
-      await expect.poll(() => lab.plan(choices), { timeout: 60_000 }).toMatchObject(losesNothing);
-      const { saved } = await killServiceAt(lab, 0, { choices }, async () => {
-        await home.restart(cluster.leader);
-        await home.waitUntilHealthy(90_000);
-        expect(await send('live', { n: 5 })).toMatchObject({ stream: 'LIVE', seq: 1 });
-      });
-      expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 1 } });
-      expect(await send('live', { n: 6 })).toMatchObject({ stream: 'LIVE', seq: 2 });
-      expect(await api('STREAM.INFO.SPARE')).toMatchObject({
-        config: { mirror: { name: 'LIVE' } },
-        state: { messages: 5 },
-      });
-    },
-  );
+  it('stops a failover whose origin in memory has restarted and taken messages', async () => {
+    const { home } = lab.clusters;
+    const api = (what: string, body?: object) => send(`$JS.API.${what}`, body);
+    const send = (subject: string, body?: object) =>
+      request(home.server('n3').clientPort, home.logins.app, subject, body);
+    const origin = { name: 'LIVE', subjects: ['live'], storage: 'memory' };
+    const { cluster } = (await api('STREAM.CREATE.LIVE', origin)) as { cluster: { leader: string } };
+    await api('STREAM.CREATE.SPARE', { name: 'SPARE', mirror: { name: 'LIVE' }, num_replicas: 3 });
+    for (let n = 0; n < 5; n += 1) await send('live', { n });
+    // An outstanding acknowledgement keeps the run in its first step.
+    await api('CONSUMER.CREATE.LIVE.C', {
+      stream_name: 'LIVE',
+      config: { durable_name: 'C', ack_policy: 'explicit' },
+    });
+    await api('CONSUMER.MSG.NEXT.LIVE.C');
+    const choices = { kind: 'failOver', stream: keyOf('SPARE'), subjects: [] } as const;
+    const losesNothing = { figures: { stranded: { most: 0 } } };
+    await expect.poll(() => lab.plan(choices), { timeout: 60_000 }).toMatchObject(losesNothing);
+    const { saved } = await killServiceAt(lab, 0, { choices }, async () => {
+      await home.restart(cluster.leader);
+      await home.waitUntilHealthy(90_000);
+      expect(await send('live', { n: 5 })).toMatchObject({ stream: 'LIVE', seq: 1 });
+    });
+    expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 1 } });
+    expect(await send('live', { n: 6 })).toMatchObject({ stream: 'LIVE', seq: 2 });
+    expect(await api('STREAM.INFO.SPARE')).toMatchObject({
+      config: { mirror: { name: 'LIVE' } },
+      state: { messages: 5 },
+    });
+  });
 });

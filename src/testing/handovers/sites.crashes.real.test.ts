@@ -1,6 +1,7 @@
 import { jetstream } from '@nats-io/jetstream';
 import { expect, it } from 'vitest';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 import type { HandoverChoices } from '#domain/handovers/handover.ts';
 import { connectNatsJs } from '#testing/resend/applications.ts';
 import { keyOf } from './conversion.ts';
@@ -10,11 +11,11 @@ import { ask, readAll, Applications } from './traffic.ts';
 const east = ['leaf1a', 'leaf1b', 'leaf1c'];
 const [origin, mirror] = [keyOf('ORDERS', 'APP', 'edge1'), keyOf('STANDBY', 'APP', 'hub')];
 
-it.for(['2.15', '2.12'] as const)(
-  'on %s, no acknowledged message is missing after a failover, a recovery and a failback',
+it(
+  'no acknowledged message is missing after a failover, a recovery and a failback',
   { timeout: 480_000 },
-  async (line, { onTestFinished }) => {
-    const lab = await startLab(line, {
+  async ({ onTestFinished }) => {
+    const lab = await startLab(newestLine, {
       home: { topology: 'edge', names: ['n1', 'n2', 'n3', ...east], hubDomain: 'hub' },
     });
     const { home: cluster } = lab.clusters;

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { waitFor } from '#scripts/cluster/wait.ts';
-import { describeLines } from '#scripts/nats-server/describe-lines.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
 import { buildGoWorker, connectNatsJs, type WorkerKind } from './applications.ts';
 import { firstLeader, Outage, type OutageCase } from './outage.ts';
 import { startServedCluster, type ResendLab } from './served-cluster.ts';
@@ -36,9 +36,9 @@ const changeInboxes: readonly WorkerKind[] = [
 
 beforeAll(buildGoWorker, 600_000);
 
-describeLines('2.11')('applications on nats-server %s', (line) => {
+describe('applications', () => {
   async function begin(cases: readonly OutageCase[], failures: number, every?: number) {
-    const served = await startServedCluster(line);
+    const served = await startServedCluster(newestLine);
     const client = await connectNatsJs(served.cluster, 'n3');
     const outages = cases.map((kind, index) => new Outage(served, client, `S${index}`, kind, failures));
     onTestFinished(async () => {

@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Accounts } from '#scripts/cluster/accounts.ts';
 import { startCluster } from '#scripts/cluster/cluster.ts';
 import { request } from '#scripts/cluster/request.ts';
-import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
+import { newestLine } from '#scripts/nats-server/lines.ts';
+import { testedLines } from '#scripts/nats-server/tested-lines.ts';
 import { serverName } from '#domain/base/ids.ts';
 import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
 import { ClusterModule } from '#engine/modules/cluster/module.ts';
@@ -43,9 +44,9 @@ function numbersOf({ model }: Served) {
   };
 }
 
-describeLines('2.10')('one cluster at all levels, on %s', (line) => {
+describe('one cluster at all levels', () => {
   /** The R3 stream is led by n2, and Conclave is connected to n1. */
-  async function start(r1On = 'n1') {
+  async function start(r1On = 'n1', line = newestLine) {
     const { path: binary } = await ensureNatsServer({ line });
     const accounts = { text, logins: { admin: login('admin') } } as Accounts;
     const tags = { n1: ['n1'], n2: ['n2'], n3: ['n3'], n4: ['n4'] };
@@ -80,8 +81,8 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
     return { cluster, levels };
   }
 
-  it('shows the same numbers', { timeout: 120_000 }, async () => {
-    const { system, ...others } = (await start()).levels;
+  it.each(testedLines('2.10'))('shows the same numbers on %s', { timeout: 120_000 }, async (line) => {
+    const { system, ...others } = (await start('n1', line)).levels;
     expect(system.stream('R3')?.state).toMatchObject({ messages: 40, lastSeq: 40 });
     for (const level of Object.values(others)) expect(numbersOf(level)).toEqual(numbersOf(system));
   });
@@ -117,7 +118,6 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
     };
     await Promise.all(Object.entries(levels).map(watch));
     await Promise.all(one.servers.map((name) => (one.how === 'kill' ? cluster.start(name) : cluster.thaw(name))));
-    // A server of 2.10 can come back unable to join. Only with a meta leader is that noticed, and the server restarted.
     await cluster.waitUntilHealthy(long.timeout);
     for (const { model, codes } of Object.values(levels))
       await expect.poll(() => [model().summary.mark, codes()], long).toEqual(['ok', []]);
