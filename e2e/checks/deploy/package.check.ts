@@ -6,6 +6,7 @@ import { expect, test } from '@playwright/test';
 import type { LoginName } from '#scripts/cluster/accounts.ts';
 import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
 import { fillDemo } from '#scripts/fixture/fill.ts';
+import { startTraffic } from '#scripts/fixture/traffic.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { launchService } from '#scripts/service/process.ts';
@@ -16,14 +17,17 @@ import { collectErrors, visitEveryScreen } from '#e2e/support/every-screen.ts';
 
 let scratch: string;
 let cluster: Cluster;
+let traffic: Awaited<ReturnType<typeof startTraffic>>;
 
 test.beforeAll(async () => {
   scratch = mkdtempSync(join(tmpdir(), 'conclave-package-'));
   cluster = await startCluster({ binary: (await ensureNatsServer({ line: newestLine })).path, websocket: false });
   await fillDemo(cluster);
+  traffic = await startTraffic(cluster);
   for (const login of ['admin', 'orders', 'app'] as const) saveContext(login);
 });
 test.afterAll(async () => {
+  await traffic.stop();
   await cluster.dispose();
   rmSync(scratch, { recursive: true, force: true });
 });
