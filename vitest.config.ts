@@ -14,9 +14,16 @@ export const common = {
   setupFiles: ['scripts/test/vitest-file.ts'],
 };
 
+const onServers = ['**/*.{real,streaming}.test.ts'];
+/** Tests that run the engine, the rules or a script against a simulated cluster, which takes minutes in all. */
+const simulated = [
+  'src/{collect,commands,engine,service,transport}/**/*.test.ts',
+  'src/domain/cluster/{diagnosis,failure-impact,trends}/**/*.test.ts',
+  'scripts/**/*.test.ts',
+];
 const wholeConsole = 'src/**/console*.test.tsx';
 
-/** What `npm test` and CI run. The projects of `npm run verify` are in `vitest.verify.config.ts`. */
+/** What `npm test` (`unit`) and CI run. The projects of `npm run verify` are in `vitest.verify.config.ts`. */
 export default defineConfig({
   test: {
     ...common,
@@ -25,16 +32,9 @@ export default defineConfig({
     // Test files clean up after themselves: isolating them would cost a second each.
     isolate: false,
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'unit',
-          include: ['{src,scripts}/**/*.test.ts'],
-          exclude: ['**/*.{real,streaming}.test.ts'],
-          // The slowest property takes two minutes on a busy machine.
-          testTimeout: 300_000,
-        },
-      },
+      { extends: true, test: { name: 'unit', include: ['src/**/*.test.ts'], exclude: [...onServers, ...simulated] } },
+      // The slowest property takes two minutes on a busy machine.
+      { extends: true, test: { name: 'simulated', include: simulated, exclude: onServers, testTimeout: 300_000 } },
       // Separate, because a process that switches between DOM and Node environments reloads every module.
       { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], exclude: [wholeConsole] } },
       // Separate, because the whole console leaves its stand-ins for a browser in the document.

@@ -11,7 +11,8 @@ if (!isCi) process.env['CONCLAVE_LINES'] = 'any';
 await ensureDependencies();
 
 const failed: string[] = [];
-const scripts = ['lint', 'types', 'format:check', ...(isCi ? ['dead-code', 'messages', 'bundle'] : [])];
+// `lint` also checks the types, and `bundle` makes the builds.
+const scripts = ['lint', 'bundle', 'format:check', ...(isCi ? ['dead-code', 'messages'] : [])];
 await Promise.all(
   scripts.map(async (name) => {
     const { code, output } = await runNpm(['run', '--silent', name]);
