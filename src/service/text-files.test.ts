@@ -3,6 +3,7 @@ import type { Result } from '#lib/result.ts';
 import { natsHome } from '#testing/nats-home.ts';
 import { tokenPrefix, tokensFile } from './access/credentials.ts';
 import { readEntryFile } from './access/entry-file.ts';
+import { checkPassword } from './access/password-prompt.ts';
 import { serviceClient } from './api/client.ts';
 import type { StartFailure } from './failure.ts';
 import { readContext, selectedContext } from './nats/contexts.ts';
@@ -62,4 +63,8 @@ it.each<[string, Read]>([
 ])('invalid bytes in %s are refused, not replaced', (_what, read) => {
   const { env, write } = natsHome();
   expect(refusal(read(write('secret', Buffer.from('café au lait', 'latin1')), env))).toContain('UTF-8');
+});
+
+it('a password that a terminal sends in Latin-1 is refused', () => {
+  expect(refusal(checkPassword(Buffer.from('a very grün password', 'latin1').toString()))).toContain('not UTF-8');
 });

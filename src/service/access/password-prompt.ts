@@ -36,6 +36,8 @@ export function checkPassword(password: string): Result<string, StartFailure> {
   const next = 'Nothing was changed. Type the password at the prompt, or pipe it in as one line of UTF-8.';
   if (password === '') return err({ problem: 'No password was given.', next });
   if (/\p{Cc}/u.test(password)) return err({ problem: 'The password is not one line of text.', next });
+  // What a terminal's invalid bytes are read as.
+  if (password.includes('\uFFFD')) return err({ problem: 'The password is not UTF-8.', next });
   if (password.length >= minLength && password.length <= maxLength) return ok(password);
   return err({ problem: `A password must have ${String(minLength)} to ${String(maxLength)} characters.`, next });
 }

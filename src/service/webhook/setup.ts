@@ -59,7 +59,7 @@ function readEndpoint(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<Endpo
   if (authorization.value !== null && !isHeaderValue(authorization.value))
     return err({
       problem: "The webhook's authorization is invalid.",
-      next: 'Give the value of the Authorization header on one line, such as "Bearer TOKEN".',
+      next: 'Give the value of the Authorization header as one line of ASCII, such as "Bearer TOKEN".',
     });
   const proxy = proxyFor(url, env);
   if (!proxy.ok) return proxy;

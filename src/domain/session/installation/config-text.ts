@@ -1,10 +1,10 @@
 import { err, ok, type Result } from '#lib/result.ts';
-import { decodeText, hasNul } from '#lib/unicode-text.ts';
+import { unicodeText } from '#lib/unicode-text.ts';
 import type { FileFault } from './config-fault.ts';
 
 export function parseConfig(bytes: Uint8Array): Result<unknown, FileFault> {
-  const whole = decodeText(bytes);
-  if (hasNul(whole)) return err({ kind: 'notUnicode' });
+  const whole = unicodeText(bytes);
+  if (whole === null) return err({ kind: 'notUnicode' });
   const text = whole.trim();
   if (text === '') return err({ kind: 'empty' });
   if (text.startsWith('<')) return err({ kind: 'page' });

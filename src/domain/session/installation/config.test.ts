@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { parseConfig } from './config-text.ts';
 import { defaults, mayHideAudit, readConfig, type InstallationConfig } from './config.ts';
 
 const whole: InstallationConfig = {
@@ -29,6 +30,13 @@ describe('config.json', () => {
     ['UTF-16 big-endian with a byte order mark', utf16(`\uFEFF${json}`, true)],
   ])('is read in %s', (_what, bytes) => {
     expect(readConfig(bytes)).toEqual({ config: whole, faults: [] });
+  });
+
+  it('is refused in Latin-1, which would garble its names', () => {
+    expect(parseConfig(Buffer.from('{"audit":{"subject":"prüfung"}}', 'latin1'))).toEqual({
+      ok: false,
+      error: { kind: 'notUnicode' },
+    });
   });
 
   it.each([false, true])('is refused in UTF-16 without a byte order mark (swapped: %s)', (swapped) => {
