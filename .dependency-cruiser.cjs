@@ -125,7 +125,7 @@ module.exports = {
       name: 'page-imports-page',
       severity: 'error',
       from: { path: `${root}/pages/([^/]+)/` },
-      to: { path: `${root}/pages/`, pathNot: `${root}/pages/$2/` },
+      to: { path: `${root}/pages/`, pathNot: `${root}/pages/$1/` },
     },
     {
       name: 'pure-layers-know-no-react',

@@ -18,7 +18,7 @@ const onServers = ['**/*.{real,streaming}.test.ts'];
 /** Tests that run the engine, the rules or a script against a simulated cluster, which takes minutes in all. */
 const simulated = [
   'src/{collect,commands,engine,service,transport}/**/*.test.ts',
-  'src/domain/cluster/{diagnosis,failure-impact,trends}/**/*.test.ts',
+  'src/domain/{actions,cluster}/**/*.test.ts',
   'scripts/**/*.test.ts',
 ];
 const wholeConsole = 'src/**/console*.test.tsx';
@@ -29,6 +29,7 @@ export default defineConfig({
     ...common,
     // Most code runs too briefly for inlining to pay.
     execArgv: [...common.execArgv, '--no-turbo-inlining'],
+    reporters: ['minimal'],
     // Test files clean up after themselves: isolating them would cost a second each.
     isolate: false,
     projects: [

@@ -6,7 +6,7 @@ import { startWorld } from './support/world.ts';
 /** Milliseconds. `npm run bench` measures the actual time. */
 const greenAtMost = 10_000;
 
-test('a server killed with SIGKILL is no longer shown as healthy within 10 s', { tag: '@quick' }, async ({ page }) => {
+test('a server killed with SIGKILL is no longer shown as healthy within 10 s', async ({ page }) => {
   const world = await startWorld({ fill: false });
   try {
     await openHealthy(page, world);

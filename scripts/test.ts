@@ -1,6 +1,7 @@
 /** `npm test`: sets everything up, and runs the static checks, the unit tests and the main journeys. `CI=true` adds the rest. */
 import { ensureDependencies } from './setup/dependencies.ts';
 import { runNpm } from './setup/run.ts';
+import prepareServer from './test/newest-server.ts';
 import { playwright, vitest } from './test/runners.ts';
 
 const isCi = process.env['CI'] === 'true';
@@ -8,11 +9,11 @@ const isCi = process.env['CI'] === 'true';
 process.env['GOGC'] = '400';
 if (!isCi) process.env['CONCLAVE_LINES'] = 'any';
 
-await ensureDependencies();
+await Promise.all([ensureDependencies(), prepareServer()]);
 
 const failed: string[] = [];
 // `lint` also checks the types, and `bundle` makes the builds.
-const scripts = ['lint', 'bundle', 'format:check', ...(isCi ? ['dead-code', 'messages'] : [])];
+const scripts = ['lint', 'layers', 'bundle', 'format:check', ...(isCi ? ['dead-code', 'messages'] : [])];
 await Promise.all(
   scripts.map(async (name) => {
     const { code, output } = await runNpm(['run', '--silent', name]);
