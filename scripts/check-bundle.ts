@@ -13,7 +13,7 @@ const dist = productionBuild.directory;
 /** In kB (1000 bytes), gzipped. */
 const budgets = { firstPage: 244, engine: 442, sdk: 4.2 };
 
-const texts: Map<string, string> = new Map();
+const texts = new Map<string, string>();
 const problems = [];
 await ensureEveryBuild();
 const manifest = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8')) as Manifest;
@@ -80,7 +80,7 @@ process.exitCode = problems.length === 0 ? 0 : 1;
  * @param except a chunk that is not followed
  */
 function closure(entry: string, lazy: boolean, except?: string) {
-  const seen: Set<string> = new Set();
+  const seen = new Set<string>();
   const queue = [entry];
   for (let key = queue.pop(); key !== undefined; key = queue.pop()) {
     const chunk = manifest[key];

@@ -7,7 +7,7 @@ const version = '26.7.3';
 const sha256 = '77657f30b7e90d70f727712ce1c967f430fd6a5e9f458d32d8c6df0635345f47';
 const oldestJava = 21;
 
-/** @returns rejects with installation instructions */
+/** Rejects with installation instructions. */
 export async function ensureKeycloak(): Promise<{ archive: string; javaHome: string }> {
   const folder = `${cacheDirectory}/keycloak`;
   const archive = `${folder}/keycloak-quarkus-dist-${version}.tar.gz`;

@@ -1,4 +1,4 @@
-/** The providers of the manual, as `provider-modes.ts` imitates them. A part of `verify` runs a real Keycloak. */
+/** The providers of the manual, as `provider-modes.ts` imitates them. `npm run verify keycloak` runs a real Keycloak. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
