@@ -60,7 +60,7 @@ export function judgeFindings(cluster: Cluster, page: Awaited<ReturnType<typeof 
           .flatMap(({ findings }) => findings)
           .find(isSemaphore);
       const { id: intend, code, count } = await waitFor(full, { what: 'the semaphore is full', timeoutMs: 60_000 });
-      expect(await page.request('triage', { intend, code, count })).toMatchObject({ value: { ok: true } });
+      expect(await page.request('triage', { intend, code, count })).toMatchObject({ value: null });
     },
     /** Meanwhile, the findings about that server and its assets are true. */
     async restart(name: string, how: 'lameDuck' | 'stop', awayMs: number) {
