@@ -1,9 +1,8 @@
 import type { Command } from '#domain/actions/commands/command.ts';
-import { pauseSince, resetSince } from '#domain/actions/preconditions/min-versions.ts';
 import type { Count } from '#domain/base/count.ts';
 import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
-import { compareVersions, lowestVersion, type Version } from '#domain/base/version.ts';
+import { allHave } from '#domain/base/version.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 import { consumerActionHref, consumerActions, type ConsumerActionId } from '#state/actions/asset-actions.ts';
 import { useServers } from '#state/cluster/use-rows.ts';
@@ -29,7 +28,7 @@ export function ConsumerControls({ consumer, isPaused }: PauseProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const openCommand = useOpenCommand();
-  const supports = useSupportsVersion();
+  const servers = useServers().rows;
   const until = serverMs(useNow() + hour);
   const { key, name, group } = consumer;
   const link = (id: ConsumerActionId) => ({
@@ -46,11 +45,14 @@ export function ConsumerControls({ consumer, isPaused }: PauseProps) {
         fetch: consumer.config?.deliverSubject == null ? link('fetch') : null,
         edit: link('edit'),
         'step-down': plan({ kind: 'consumerStepDown', consumer: key, preferred: null }, group.quorum.of > 1),
-        pause: plan({ kind: 'consumerPause', consumer: key, until }, supports(pauseSince) && !isPaused),
-        resume: plan({ kind: 'consumerPause', consumer: key, until: null }, supports(pauseSince) && isPaused),
+        pause: plan({ kind: 'consumerPause', consumer: key, until }, allHave(servers, 'consumerPause') && !isPaused),
+        resume: plan(
+          { kind: 'consumerPause', consumer: key, until: null },
+          allHave(servers, 'consumerPause') && isPaused,
+        ),
         reset: plan(
           { kind: 'consumerReset', consumer: key, sequence: firstResetChoice(consumer) },
-          supports(resetSince),
+          allHave(servers, 'consumerReset'),
         ),
         delete: plan({ kind: 'consumerDelete', consumer: key }),
       }}
@@ -68,7 +70,7 @@ function firstResetChoice({ ackPending, delivered }: ConsumerModel): Count | nul
 /** Pauses a consumer (default: one hour) or resumes it. Hidden unless the servers support pausing (2.11+). */
 export function PauseButton({ consumer: { key, name }, isPaused }: PauseProps) {
   const until = serverMs(useNow() + hour);
-  const isSupported = useSupportsVersion()(pauseSince);
+  const isSupported = allHave(useServers().rows, 'consumerPause');
   return (
     <CommandButton
       command={isSupported ? { kind: 'consumerPause', consumer: key, until: isPaused ? null : until } : null}
@@ -87,11 +89,4 @@ export function UnpinAction({ consumer, group }: { readonly consumer: ConsumerKe
       size="small"
     />
   );
-}
-
-/** Returns a check for whether all responding servers run at least a given version. */
-function useSupportsVersion(): (since: Version) => boolean {
-  const servers = useServers().rows;
-  const lowest = lowestVersion(servers);
-  return (since) => lowest !== null && compareVersions(lowest, since) >= 0;
 }

@@ -1,5 +1,5 @@
 import { defaultAccount, type AccountId } from '#domain/base/ids.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFault, isKnownToLack } from '#domain/base/version.ts';
 import { redactedUser } from '#domain/replies/servers.ts';
 import { isSeed } from '#domain/session/access/user-keys.ts';
 
@@ -13,7 +13,6 @@ const isSecret = (user: string) => /eyJ[\w-]+\.[\w-]+\./.test(user) || isSeed(us
  */
 export function isUserName(user: string, account: AccountId | null, version: string): boolean {
   if (user === redactedUser || isSecret(user)) return false;
-  const since = (minor: number, patch: number) => isAtLeast(version, { major: 2, minor, patch, pre: '0' });
-  if (publicUserKey.test(user) || since(11, 2) || (since(10, 28) && !since(11, 0))) return true;
-  return since(0, 0) && !since(10, 0) && account !== null && account !== defaultAccount;
+  if (publicUserKey.test(user) || !hasFault(version, 'tokenAsUser')) return true;
+  return isKnownToLack(version, 'authCallout') && account !== null && account !== defaultAccount;
 }

@@ -1,5 +1,5 @@
 import { defaultAccount } from '#domain/base/ids.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import { isSeed } from '#domain/session/access/user-keys.ts';
 import type { EventClient } from '#domain/replies/client-event.ts';
 import { fields, optional, textOrNull, type Decoder, type ReplyFields } from './decode.ts';
@@ -32,13 +32,11 @@ export function eventClient(value: unknown, version: string | null, login: 'acce
 /**
  * Servers before 2.10.28 and 2.11.2 report a client's token as its user, and nothing marks it as one. They accept a
  * token only in the default account or through an auth callout, whose users have an issuer.
- * https://github.com/nats-io/nats-server/blob/v2.10.27/server/client.go
  */
 function mayBeSecret(user: string, client: ReplyFields, version: string | null, login: 'accepted' | 'refused') {
   if (/^U[A-Z2-7]{55}$/.test(user)) return false;
   // The servers' own mark for a token, or a seed or JWT in the wrong field.
   if (/^\[REDACTED\]$|^eyJ/.test(user) || isSeed(user)) return true;
-  const from = (minor: number, patch: number) => isAtLeast(version, { major: 2, minor, patch, pre: '' });
-  if (from(11, 2) || (from(10, 28) && version?.startsWith('2.10.') === true)) return false;
+  if (!hasFault(version, 'tokenAsUser')) return false;
   return login === 'refused' || client['issuer_key'] !== undefined || client['acc'] === defaultAccount;
 }

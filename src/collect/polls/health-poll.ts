@@ -1,5 +1,4 @@
 import type { DurationMs } from '#domain/base/time.ts';
-import type { Version } from '#domain/base/version.ts';
 import type { Observation } from '#domain/replies/observation.ts';
 import type { PollCost } from '#collect/rounds/budget.ts';
 import { Cadence, type AfterPoll } from '#collect/rounds/cadence.ts';
@@ -10,15 +9,12 @@ import type { Roster } from '#collect/rounds/roster.ts';
 import type { RoundPollDeps } from '#collect/rounds/rounds.ts';
 import type { LivenessPoll } from './liveness-poll.ts';
 
-/** HEALTHZ is only polled if every server has the fix from this version. */
-const minHealthzVersion: Version = { major: 2, minor: 11, patch: 6, pre: '' };
-
 /** A server checks each of its consumers. If that takes longer, it could make the server late. */
 const slowCheck: DurationMs = 300;
 
 export interface HealthPollDeps extends RoundPollDeps {
   readonly lane: HeavyRequestQueue;
-  readonly roster: Pick<Roster, 'allAtLeast' | 'responding'>;
+  readonly roster: Pick<Roster, 'allHave' | 'responding'>;
   readonly pause: LivenessPoll['pause'];
   /** Called when the user is denied HEALTHZ. The request is not repeated. */
   readonly onDenied: () => void;
@@ -52,7 +48,7 @@ export class HealthPoll {
 
   async #poll(): Promise<AfterPoll> {
     const { lane, roster, round, budget, pause, isVisible, onDenied } = this.#deps;
-    this.#isWell = roster.allAtLeast(minHealthzVersion);
+    this.#isWell = roster.allHave('healthPolls');
     if (!this.#isWell || this.#isDenied || !isVisible()) return 'wait';
     if (this.#isSlow) await pause();
     const { answered, failure, bytes, tookMs } = await lane.run(3, () => round(health()));

@@ -1,6 +1,7 @@
 import type { DomainName, ServerName } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
-import { isAtLeast, type Version } from '#domain/base/version.ts';
+import type { Feature } from '#domain/base/server-features.ts';
+import { hasFeature, isKnownToLack } from '#domain/base/version.ts';
 import { missesUntilDown } from '#domain/cluster/model/presence.ts';
 import type { JszReply } from '#domain/replies/jsz.ts';
 import type { Observation } from '#domain/replies/observation.ts';
@@ -18,7 +19,6 @@ const joiningRounds = 3;
  */
 const loadMaxAge: DurationMs = 15_000;
 
-const exactMatchSince: Version = { major: 2, minor: 12, patch: 0, pre: '' };
 const busyAllowance: DurationMs = 4000;
 
 /** The servers seen since this connection began, and which of them are worth waiting for. */
@@ -141,7 +141,7 @@ export class Roster {
   responders(server: ServerName): number {
     return [...this.#known].filter(
       ([name, { responding, version }]) =>
-        responding && (name === server || (name.includes(server) && !isAtLeast(version, exactMatchSince))),
+        responding && (name === server || (name.includes(server) && !hasFeature(version, 'exactServerName'))),
     ).length;
   }
 
@@ -161,14 +161,14 @@ export class Roster {
     return [...this.#members.values()].flatMap((names) => [...names]);
   }
 
-  /** Whether every responding server is known to run at least this version. */
-  allAtLeast(since: Version): boolean {
-    return [...this.#known.values()].every(({ responding, version }) => !responding || isAtLeast(version, since));
+  /** Whether every responding server is known to have the feature. */
+  allHave(feature: Feature): boolean {
+    return [...this.#known.values()].every(({ responding, version }) => !responding || hasFeature(version, feature));
   }
 
-  /** Whether any server is older than 2.10 and therefore does not support IDZ. */
+  /** Whether any server is too old for IDZ. */
   hasOld(): boolean {
-    return [...this.#known.values()].some(({ version }) => version !== null && /^[01]\.|^2\.[0-9]\./.test(version));
+    return [...this.#known.values()].some(({ version }) => isKnownToLack(version, 'idz'));
   }
 }
 

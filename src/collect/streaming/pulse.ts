@@ -1,5 +1,6 @@
 import type { Cancel } from '#domain/base/clock.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { isKnownToLack } from '#domain/base/version.ts';
 import type { HeartbeatFacts, PingFacts } from '#domain/streaming/system/facts.ts';
 import { anyToken, isToken, subject, tokens } from '#transport/subject.ts';
 import type { Reply, Transport } from '#transport/transport.ts';
@@ -100,8 +101,7 @@ export class Pulse {
     for (const heard of this.#heartbeats.values()) heard.quiet += 1;
     this.#pausedFor = Math.max(0, this.#pausedFor - 1);
     if (this.#pausedFor > 0 || this.clusterId() === null) return;
-    // Before 2.2, a NATS server does not report that there are no responders.
-    const isAmbiguous = /^(1|2\.[01])\./.test(transport.server?.version ?? '');
+    const isAmbiguous = isKnownToLack(transport.server?.version, 'noResponders');
     if (this.#unanswered >= maxQuietPeriods) this.#conclude(isAmbiguous ? 'noResponders' : 'silence', 0);
     this.#unanswered += 1;
     this.send().catch(deps.onError);

@@ -18,13 +18,14 @@ import type {
 } from '#domain/handovers/handover.ts';
 import type { OriginNote } from '#domain/handovers/origin-note.ts';
 import { hasDisplacingLimit, inflowOf, unreadOf, type Volume } from '#domain/handovers/pause-room.ts';
-import { isSince, refusedPlan, type OrderedPlan, type SeenStream } from '#domain/handovers/plan.ts';
+import { refusedPlan, type OrderedPlan, type SeenStream } from '#domain/handovers/plan.ts';
 import { planComeBack } from '#domain/handovers/plan-come-back.ts';
 import { legsOf, planConversion, staysInAccount } from '#domain/handovers/plan-conversion.ts';
 import { planFailover, subjectsOf, type KnownOrigin } from '#domain/handovers/plan-failover.ts';
 import { settingsIn, textsIn } from '#domain/handovers/settings.ts';
 import { ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import { accountInfoReply } from '#wire/account-usage.ts';
 import { namesReply } from '#wire/ops/handover.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
@@ -194,7 +195,8 @@ async function readFailover(host: PlanHost, choices: FailoverChoices): HandoverA
 async function reachOrigin(origin: SiteStream, mirror: SeenStream): Promise<KnownOrigin | null> {
   const seen = await origin.look();
   const consumers = seen.ok ? await origin.consumers() : seen;
-  if (!seen.ok || !consumers.ok || !isSince(await origin.site.facts(origin.place), 11)) return null;
+  if (!seen.ok || !consumers.ok || !hasFeature((await origin.site.facts(origin.place)).version, 'consumerPause'))
+    return null;
   const inflow = await readInflow(origin, seen.value, [seen.value.settings, mirror.settings]);
   if (!inflow.ok) return null;
   const carried = consumers.value.filter(isCarried);
@@ -227,7 +229,7 @@ async function readComeBack(host: PlanHost, choices: ComeBackChoices): HandoverA
   if (!origin.ok) return origin;
   if (origin.value === null || origin.value.settings['mirror'] !== undefined) return ok(refusedPlan('originGone'));
   const streams = { mark, promoted: promoted.value, origin: origin.value };
-  const canPause = isSince(await old.site.facts(old.place), 11);
+  const canPause = hasFeature((await old.site.facts(old.place)).version, 'consumerPause');
   const first = await firstUnshared(host.deps, mark);
   if (choices.until === 'close') {
     // Closing is urgent, so nothing else may stand in its way. The sequence only narrows a figure of the plan.

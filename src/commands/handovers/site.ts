@@ -2,7 +2,7 @@ import type { AuditedOperation } from '#domain/actions/audit/operation.ts';
 import { approximate, type Count, type Limit } from '#domain/base/count.ts';
 import type { AccountId, ServerName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { lowestVersion, parseVersion } from '#domain/base/version.ts';
+import { lowestVersion, parseVersion, versionsIn } from '#domain/base/version.ts';
 import type { DestinationAccount } from '#domain/handovers/handover.ts';
 import type { DomainFacts } from '#domain/handovers/plan.ts';
 import type { HeaderLines } from '#domain/publishing/publish.ts';
@@ -102,6 +102,7 @@ function factsOf(deps: PipelineDeps, { account, domain }: ApiAddress): DomainFac
   const connected = servers.every(({ isByLeaders }) => isByLeaders) ? deps.senders.own(account)?.server : null;
   return {
     version: connected ? parseVersion(connected.version) : lowestVersion(servers),
+    versions: connected ? [parseVersion(connected.version)] : versionsIn(deps.model()?.servers.values() ?? [], domain),
     free: free.length === servers.length ? free : [],
   };
 }

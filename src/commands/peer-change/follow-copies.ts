@@ -1,12 +1,12 @@
 import type { Baseline } from '#domain/actions/arrival/baseline.ts';
 import type { Outcome } from '#domain/actions/commands/command.ts';
 import { isAtRest, leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
-import { forgetsUpdatedStreams } from '#domain/actions/preconditions/min-versions.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { isNotResponding } from '#domain/cluster/model/presence.ts';
 import { sleep } from '#lib/waiting.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { compareData, worstOf, type DataVerdict } from './compare-data.ts';
 import { stillRunning, type ChangeProgress } from './progress.ts';
@@ -82,7 +82,7 @@ function mayLoseReplica(model: ClusterModel | null, { stream: { key }, at }: Bas
   const stream = model?.streams.get(key);
   if (!model || stream === undefined) return false;
   const mayDeleteIt = ({ version, upSince, isStartOutdated }: ServerModel) =>
-    forgetsUpdatedStreams(version) &&
+    hasFault(version, 'updateForgotten') &&
     (isStartOutdated ?? (upSince !== null && upSince > at && model.now - upSince < orphanTime));
   return peersOf(stream)
     .flatMap((name) => model.servers.get(name) ?? [])

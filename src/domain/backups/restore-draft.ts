@@ -1,6 +1,6 @@
 import type { Command } from '#domain/actions/commands/command.ts';
 import type { AccountId, DomainName } from '#domain/base/ids.ts';
-import { compareVersions, type Version } from '#domain/base/version.ts';
+import { hasFeature, isKnownToLack, type Version } from '#domain/base/version.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { readStreamConfig, streamRequest } from '#domain/config/stream/wire.ts';
@@ -53,22 +53,19 @@ export function mayRename({ format }: Pick<BackupFacts, 'format'>): boolean {
   return format === 'messages';
 }
 
-/** From this version on, servers write backups as messages and read both formats. */
-const messagesSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
-
 /** Whether the backup is too new for the servers. `lowest` is `null` if their version is unknown. */
 export function isTooNew({ format }: Pick<BackupFacts, 'format'>, lowest: Version | null): boolean {
-  return format === 'messages' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
+  return format === 'messages' && isKnownToLack(lowest, 'messageBackups');
 }
 
 /** Whether the servers verify each message as they send it, which makes a prior check unnecessary. */
 export function checksWhileSending(lowest: Version | null): boolean {
-  return lowest !== null && compareVersions(lowest, messagesSince) >= 0;
+  return hasFeature(lowest, 'messageBackups');
 }
 
 /** Before 2.15 only file-based streams can be backed up. */
 export function isBackupUnsupported(storage: string | null, lowest: Version | null): boolean {
-  return storage === 'memory' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
+  return storage === 'memory' && isKnownToLack(lowest, 'messageBackups');
 }
 
 export function restoreCommand(

@@ -4,7 +4,7 @@ import type { Count } from '#domain/base/count.ts';
 import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { maxNameBytes, utf8Bytes } from '#domain/base/subjects.ts';
 import type { DurationNs } from '#domain/base/time.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
 import type { StreamMessage } from '#domain/messages/reading/messages.ts';
@@ -93,13 +93,10 @@ export function placeOfContents(message: TrackedMessage): { readonly stream: Str
 /**
  * Whether the servers remove this stream's messages soon after they reach `max_deliver`. Replicated interest streams do
  * so in every version, and replicated work queues before 2.12.5.
- * https://github.com/nats-io/nats-server/pull/7845
  */
 export function losesFailedMessages({ config, replicas }: StreamModel, servers: ClusterModel['servers']): boolean {
   if (config === null || config.replicas < 2 || config.retention === 'limits') return false;
-  const isMended = ({ server }: StreamModel['replicas'][number]) =>
-    isAtLeast((server && servers.get(server)?.version) ?? null, workQueuesMendedIn);
-  return config.retention === 'interest' || !replicas.every(isMended);
+  const isFaulty = ({ server }: StreamModel['replicas'][number]) =>
+    hasFault(server && servers.get(server)?.version, 'queueDropsFailed');
+  return config.retention === 'interest' || replicas.some(isFaulty);
 }
-
-const workQueuesMendedIn = { major: 2, minor: 12, patch: 5, pre: '' };

@@ -1,10 +1,11 @@
 import { streamPlace } from '#domain/base/ids.ts';
 import { isAssetName, isSendable, maxNameBytes, utf8Bytes } from '#domain/base/subjects.ts';
 import { isClosed } from '#domain/base/closed-subject.ts';
+import { hasFeature, isOlderLine } from '#domain/base/version.ts';
 import { firstNeeded, isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers.ts';
 import { couldDisplace, unreadOf } from './pause-room.ts';
 import { specialFeatures } from './plain-stream.ts';
-import { isSince, remarksOf, type ObstacleCode } from './plan.ts';
+import { remarksOf, type ObstacleCode } from './plan.ts';
 import type { ConversionDraft } from './plan-conversion.ts';
 import { textsIn } from './settings.ts';
 
@@ -33,14 +34,18 @@ export function conversionObstacles(
   const needsMessageFormat = staysInAccount || name !== newName || storage === 'memory' || old['storage'] === 'memory';
   const maxBytes = Number(old['max_bytes'] ?? -1);
   const load = { unread: unreadOf(stream, firstNeeded(carried, stream.lastSeq)), inflow: facts.inflow };
-  const isSupported = isSince(here, 11) && isSince(there, 11);
+  const isSupported = hasFeature(here.version, 'consumerPause') && hasFeature(there.version, 'consumerPause');
+  const isTargetOlder = here.version !== null && there.version !== null && isOlderLine(there.version, here.version);
   return remarksOf<ObstacleCode>([
     ['badName', !isAssetName(newName) || !isSendable(newName) || utf8Bytes(newName) > maxNameBytes],
     ['nameTaken', facts.takenNames],
     ['subjectsTaken', facts.overlapping],
     ['tooOld', !isSupported],
-    ['needsNewer', isSupported && way === 'snapshot' && needsMessageFormat && !isSince(here, 15)],
-    ['targetOlder', isSupported && !isSince(there, here.version?.minor ?? 0)],
+    [
+      'needsNewer',
+      isSupported && way === 'snapshot' && needsMessageFormat && !hasFeature(here.version, 'messageBackups'),
+    ],
+    ['targetOlder', isSupported && isTargetOlder],
     ['copies', old['mirror'] !== undefined],
     ['isCopied', facts.copies.length > 0 ? facts.copies : feeds],
     ['sealed', old['sealed'] === true],

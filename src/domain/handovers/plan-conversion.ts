@@ -1,6 +1,7 @@
 import { fingerprint } from '#lib/fingerprint.ts';
 import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
+import { anyHas, hasFeature } from '#domain/base/version.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consumers.ts';
 import { conversionObstacles } from './conversion-obstacles.ts';
@@ -8,7 +9,6 @@ import { conversionSteps } from './course.ts';
 import type { ConversionChoices, Leg, StreamInCluster } from './handover.ts';
 import { shortestWait, type Volume } from './pause-room.ts';
 import {
-  isSince,
   mayStopPromotedReplica,
   remarksOf,
   type DomainFacts,
@@ -104,7 +104,7 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
   const order = {
     old: jsonText(old),
     wanted: jsonText(convertedSettings(old, choices)),
-    canReset: isSince(there, 14),
+    canReset: hasFeature(there.version, 'consumerReset'),
     mayStrand: false,
     consumers: [],
     untouched: [],
@@ -115,7 +115,9 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
 /** Mirroring an interest stream or a work queue would consume it. */
 function wayOf(choices: ConversionChoices, { stream: { settings }, here, isLastDeleted }: ConversionFacts) {
   const keepsAll = settings['retention'] === 'limits';
-  return keepsAll && !isLastDeleted && staysInAccount(choices) && isSince(here, 12) ? 'mirror' : 'snapshot';
+  return keepsAll && !isLastDeleted && staysInAccount(choices) && hasFeature(here.version, 'mirrorPromotion')
+    ? 'mirror'
+    : 'snapshot';
 }
 
 /** The servers choose where the replicas go, so this is the room on the fullest of the emptiest ones. */
@@ -143,7 +145,9 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
   const hasConsumers = carried.length > 0;
   // A snapshot that is restored at once carries its consumers, and a work queue holds nothing that they could skip.
   const keepsPolicies = retention === 'workqueue' || (way === 'snapshot' && legs === 1);
-  const changed = carried.filter(({ settings }) => !(isSince(there, 14) && isResettable(settings)));
+  const changed = carried.filter(
+    ({ settings }) => !(hasFeature(there.version, 'consumerReset') && isResettable(settings)),
+  );
   const hasFewReplicas =
     (stream.servers.length < 3 && here.free.length !== 1) || (replicas < 3 && there.free.length !== 1);
   const hasSizeLimit = ['max_msgs', 'max_bytes', 'max_msgs_per_subject'].some((limit) => Number(old[limit] ?? 0) > 0);
@@ -153,7 +157,7 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
     ['interestLast', retention === 'interest' && hasSizeLimit],
     ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
     ['inMemory', storage === 'memory' && old['storage'] !== storage],
-    ['crashAfterUpdate', hasFewReplicas && !(isSince(here, 12) && isSince(there, 12))],
+    ['crashAfterUpdate', hasFewReplicas && anyHas([...here.versions, ...there.versions], 'updateForgotten')],
     ['crashAfterPromotion', way === 'mirror' && mayStopPromotedReplica(here)],
     ['corePublishers', true],
     ['forgetsIds', way === 'mirror' || old['retention'] !== 'limits'],

@@ -5,13 +5,13 @@ import type { LocalMs } from '#domain/base/time.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import { isClosed } from '#domain/base/closed-subject.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumers.ts';
 import { failoverSteps } from './course.ts';
 import type { FailoverChoices } from './handover.ts';
 import { couldDisplace, shortestWait, type StreamLoad } from './pause-room.ts';
 import { specialFeatures } from './plain-stream.ts';
 import {
-  isSince,
   mayStopPromotedReplica,
   refusedPlan,
   remarksOf,
@@ -71,7 +71,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
   const behind = Math.max(0, (origin?.lastSeq ?? 0) - mirror.lastSeq);
   const mayStrand = !isReached || !isCopying;
   const obstacles = remarksOf<ObstacleCode>([
-    ['mirrorTooOld', !isSince(here, 12)],
+    ['mirrorTooOld', !hasFeature(here.version, 'mirrorPromotion')],
     ['partialMirror', link['filter_subject'] !== undefined || link['subject_transforms'] !== undefined],
     ['notPlainFailover', special],
     ['mirrorLacks', special.length === 0 && origin !== null && lacksNeeded(mirror, origin)],
@@ -99,7 +99,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
   const order = {
     old: jsonText(ownSettings(origin?.settings ?? {})),
     wanted: jsonText(promotedSettings(ownSettings(mirror.settings), origin?.settings ?? {}, subjects)),
-    canReset: isSince(here, 14),
+    canReset: hasFeature(here.version, 'consumerReset'),
     mayStrand,
     consumers: isReached ? [] : consumers,
     untouched: facts.consumers,
@@ -134,7 +134,9 @@ const keptLimits = ['storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes
 
 function notesOf({ mirror, here, origin, consumers: own }: FailoverFacts, consumers: readonly KeptConsumer[]) {
   const isAway = origin !== null && origin.seenAt !== null;
-  const changed = consumers.filter(({ settings }) => !(isSince(here, 14) && isResettable(settingsIn(settings))));
+  const changed = consumers.filter(
+    ({ settings }) => !(hasFeature(here.version, 'consumerReset') && isResettable(settingsIn(settings))),
+  );
   return remarksOf<NoteCode>([
     ['originClosed', origin?.seenAt === null],
     ['originAway', isAway],

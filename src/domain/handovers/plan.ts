@@ -1,7 +1,7 @@
 import type { ServerName } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
-import type { Version } from '#domain/base/version.ts';
+import { anyHas, type ServerVersions, type Version } from '#domain/base/version.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import type { KeptConsumer } from './consumers.ts';
 import type { Handover, HandoverTrouble } from './handover.ts';
@@ -27,6 +27,8 @@ export interface SeenStream {
 export interface DomainFacts {
   /** The oldest. `null`: unknown. */
   readonly version: Version | null;
+  /** Also of those that do not respond. */
+  readonly versions: ServerVersions;
   /** For each server, the bytes that are neither used nor reserved. Empty: unknown. */
   readonly free: readonly { readonly file: number; readonly memory: number }[];
 }
@@ -188,11 +190,7 @@ export function refusedPlan(...obstacles: readonly ObstacleCode[]): OrderedPlan 
   };
 }
 
-export function isSince({ version }: DomainFacts, minor: number): boolean {
-  return version !== null && (version.major > 2 || version.minor >= minor);
-}
-
 /** Whether a server of a cluster may stop its replica of a mirror if it crashes soon after that mirror's promotion. */
 export function mayStopPromotedReplica(facts: DomainFacts): boolean {
-  return facts.free.length !== 1 && !isSince(facts, 15);
+  return facts.free.length !== 1 && anyHas(facts.versions, 'promotionStops');
 }

@@ -15,6 +15,7 @@ const keyOf = (name: string, account = 'APP', domain = '') =>
   streamKey(domainName(domain), accountId(account), streamName(name));
 const servers = (version: string, free = 1e9) => ({
   version: parseVersion(version),
+  versions: [parseVersion(version)],
   free: Array.from({ length: 3 }, () => ({ file: free, memory: free })),
 });
 const stream = (settings: JsonObject, state: Partial<SeenStream> = {}): SeenStream => ({
@@ -242,6 +243,17 @@ describe('the plan of a failover', () => {
       expect(warns(failOver({ here: servers(version) }))).toBe(expected);
       expect(warns(convert({ storage: 'memory' }, {}, {}, version))).toBe(expected);
     }
+  });
+
+  it('warns of the faults of every server, not only of the oldest that responds', () => {
+    const mixed = (lowest: string, other: string) => ({
+      ...servers(lowest),
+      versions: [lowest, other].map(parseVersion),
+    });
+    expect(noteOf(failOver({ here: mixed('2.15.3', '2.14.11') }), 'crashAfterPromotion')).toBeDefined();
+    const warns = (other: string) =>
+      noteOf(convert({ storage: 'memory', replicas: 1 }, {}, { here: mixed('2.12.3', other) }), 'crashAfterUpdate');
+    expect(['2.12.2', 'dev', '2.12.3'].map((other) => warns(other) !== undefined)).toEqual([true, true, false]);
   });
 
   it('says how many messages the consumers of an origin that responds get again', () => {

@@ -1,8 +1,5 @@
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import type { DoubtfulServer } from './trace.ts';
-
-/** An older server takes a trace for an ordinary message, and delivers it. */
-const firstWithTraces = { major: 2, minor: 11, patch: 0, pre: '' };
 
 /** A server's list of its routes, of its gateways or of its leaf nodes. */
 export interface LinkList {
@@ -26,7 +23,7 @@ export function doubtfulServers(entry: LinkList['server'], lists: readonly (read
     if (!isHeard) doubtful.set(name ?? '', null);
   }
   for (const { id, name, version } of servers) {
-    if (!isAtLeast(version, firstWithTraces)) doubtful.set(name, version);
+    if (!hasFeature(version, 'traces')) doubtful.set(name, version);
     else if (!idsInLists.every((inList) => inList.has(id))) doubtful.set(name, null);
   }
   return [...doubtful].map(([name, version]) => ({ name, version }));

@@ -6,9 +6,8 @@ import type {
 } from '#domain/actions/evacuation/evacuation.ts';
 import { maxConcurrentMoves } from '#domain/actions/evacuation/next-step.ts';
 import { streamsAtRisk, streamsOnDetour } from '#domain/actions/evacuation/plan.ts';
-import { evacuateSince } from '#domain/actions/preconditions/min-versions.ts';
 import type { ServerName } from '#domain/base/ids.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { allHave } from '#domain/base/version.ts';
 import { useAccountNames } from '#state/account/use-account-names.ts';
 import { literal } from '#text/literal.ts';
 import { Bar } from '#ui/bar.tsx';
@@ -86,11 +85,7 @@ interface BeforeStartProps {
 export function BeforeStart({ server, cluster, known: { rows, remains }, pace, onPace }: BeforeStartProps) {
   const { t } = useTranslation();
   const fits = rows.length > 0 && rows.every(({ phase, detour }) => phase.kind === 'waits' && detour === undefined);
-  const offersAll =
-    fits &&
-    cluster.servers.every(
-      ({ presence, version }) => presence.kind !== 'answering' || isAtLeast(version, evacuateSince),
-    );
+  const offersAll = fits && allHave(cluster.servers, 'evacuation');
   return (
     <div className="flex flex-col gap-2 text-text-2">
       <p>{t('evacuate:lead', { server: literal(server), count: maxConcurrentMoves })}</p>

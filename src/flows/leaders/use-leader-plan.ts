@@ -2,9 +2,8 @@ import { leaderOf } from '#domain/actions/preconditions/group.ts';
 import { useMemo } from 'react';
 import { planLeaderBalance, planLeadersOff, stepsOfPlan, type LeaderPlan } from '#domain/actions/leaders/leaders.ts';
 import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
-import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
 import type { AccountId, ServerName } from '#domain/base/ids.ts';
-import { allAtLeast } from '#domain/base/version.ts';
+import { allHave } from '#domain/base/version.ts';
 import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
 import { useIsAccountReachable } from '#state/account/use-access.ts';
 import { useCluster, useServers } from '#state/cluster/use-rows.ts';
@@ -41,7 +40,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const rateOf = useStreamRates(true);
   return useMemo(() => {
     const input = { servers, streams, consumers, rateOf, isReached };
-    const steers = allAtLeast(servers, preferredSince);
+    const steers = allHave(servers, 'preferredLeader');
     const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
     const steps = stepsOfPlan(plan, { servers, metas: hasSystemUser ? (cluster?.metas ?? []) : [] }, away);
     const read = new Set(consumers.map(({ stream }) => stream));

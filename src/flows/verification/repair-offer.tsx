@@ -1,8 +1,7 @@
 import { rebuildOf } from '#domain/actions/commands/rebuild.ts';
 import { leaderOf } from '#domain/actions/preconditions/group.ts';
-import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { allHave } from '#domain/base/version.ts';
 import { rebuildSource, type Comparison } from '#domain/cluster/verification/comparison.ts';
 import { useServers } from '#state/cluster/use-rows.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
@@ -23,7 +22,7 @@ export function RepairOffer({ stream: key, comparison, offersRebuild }: RepairOf
   const { t } = useTranslation();
   const open = useOpenCommand();
   const stream = useStream(key);
-  const canChoose = useServers().rows.every(({ version }) => version === null || isAtLeast(version, preferredSince));
+  const canChoose = allHave(useServers().rows, 'preferredLeader');
   if (!stream) return null;
   const { name, configuredReplicas: size } = stream;
   const source = rebuildSource(comparison, stream);

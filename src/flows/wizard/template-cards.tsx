@@ -1,7 +1,6 @@
-import type { SinceRelease } from '#domain/config/schema/field.ts';
-import { supportsRelease } from '#domain/config/schema/release.ts';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { supportsRelease, type SinceRelease } from '#domain/base/version.ts';
 import { useFormFrame } from './form/frame.tsx';
 
 /** A template as offered to the user. */

@@ -1,4 +1,4 @@
-import { isAtLeast } from '#domain/base/version.ts';
+import { isKnownToLack } from '#domain/base/version.ts';
 import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
 import type { MetaGroup, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '#text/format.ts';
@@ -34,16 +34,10 @@ function facts(t: Translate, meta: MetaGroup, isReported: boolean) {
   ];
 }
 
-/**
- * The first version that reports pending requests and snapshot statistics.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/monitor.go#L3096
- */
-const metaStatsSince = { major: 2, minor: 14, patch: 0, pre: '' };
-
 function reportsMetaStats({ leadership }: MetaGroup, servers: readonly ServerModel[]): boolean {
   const leader = leadership.kind === 'led' ? leadership.by : leadership.last;
   const version = servers.find(({ name }) => name === leader)?.version;
-  return version == null || isAtLeast(version, metaStatsSince);
+  return !isKnownToLack(version, 'metaStats');
 }
 
 function describeSnapshot(t: Translate, { snapshot }: MetaGroup): string | null {

@@ -27,7 +27,7 @@ const whileAway: { readonly [Name in Method]: Awaited<ReturnType<HandoverSite[Na
   publish: err({ kind: 'notLive' }),
   digests: err({ kind: 'noResponse' }),
   shortReplicas: null,
-  facts: { version: null, free: [] },
+  facts: { version: null, versions: [null], free: [] },
   destinations: [],
   audit: false,
 };

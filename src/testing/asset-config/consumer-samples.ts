@@ -1,6 +1,6 @@
+import type { SinceRelease } from '#domain/base/version.ts';
 import type { ConsumerConfig, ConsumerField } from '#domain/config/consumer/fields.ts';
 import { hour, minute, second } from '#domain/config/schema/duration.ts';
-import type { SinceRelease } from '#domain/config/schema/field.ts';
 
 /**
  * A value for a field, with any settings it depends on, and a second value to edit it to. `null`: the field is

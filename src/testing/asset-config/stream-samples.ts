@@ -1,5 +1,5 @@
+import type { SinceRelease } from '#domain/base/version.ts';
 import { day, durationNs, hour, minute, second } from '#domain/config/schema/duration.ts';
-import type { SinceRelease } from '#domain/config/schema/field.ts';
 import type { StreamConfig, StreamField } from '#domain/config/stream/fields.ts';
 import { source } from './sources.ts';
 

@@ -1,11 +1,10 @@
 /** Losses that a restart during a change of peers can cause, and that traffic then hides from every comparison of counts. */
 import { compare } from '#domain/base/count.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { StreamWithState } from '#domain/cluster/losses/compare.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { quorumOf } from '#domain/cluster/raft/quorum.ts';
 import { peersOf } from '#domain/actions/preconditions/group.ts';
-import { crashSafeMoveSince } from '#domain/actions/preconditions/min-versions.ts';
 import type { Baseline } from './baseline.ts';
 
 export function mayHideLoss(model: ClusterModel, baseline: Baseline, stream: StreamWithState): boolean {
@@ -31,7 +30,7 @@ function mayHaveStartedAgain(model: ClusterModel, baseline: Baseline, { state }:
 function mayHaveLostWrites(model: ClusterModel, baseline: Baseline, { state }: StreamWithState): boolean {
   const { stream: old } = baseline;
   if (peersOf(old).length > 1 || compare(state.lastSeq, old.state.lastSeq) <= 0) return false;
-  return restartedPeers(model, baseline).some(({ version }) => !isAtLeast(version, crashSafeMoveSince));
+  return restartedPeers(model, baseline).some(({ version }) => hasFault(version, 'crashDuringCopy'));
 }
 
 function restartedPeers({ servers }: ClusterModel, { stream, at }: Baseline): readonly ServerModel[] {

@@ -1,6 +1,8 @@
 import type { AccountId, DomainName, StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
-import { allAtLeast, type Version } from '#domain/base/version.ts';
+import type { Fault } from '#domain/base/server-faults.ts';
+import type { Feature } from '#domain/base/server-features.ts';
+import { allHave, anyHas, versionsIn } from '#domain/base/version.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ConsumerInterest, StoredMessages } from '#domain/config/removal/stored-messages.ts';
 import type { Limits } from '#domain/config/stream/context.ts';
@@ -81,9 +83,14 @@ export function isTooOld(at: LocalMs, { now, maxAge }: PermitContext): boolean {
   return now - at > maxAge;
 }
 
-/** Whether every responding server has at least this version. */
-export function allServersSupport(model: ClusterModel, since: Version): boolean {
-  return allAtLeast(model.servers.values(), since);
+/** Whether every responding server has the feature. */
+export function allServersSupport(model: ClusterModel, feature: Feature): boolean {
+  return allHave(model.servers.values(), feature);
+}
+
+/** Whether any server that can hold a replica in the domain has the fault. */
+export function anyServerHas(model: ClusterModel, domain: DomainName, fault: Fault): boolean {
+  return anyHas(versionsIn(model.servers.values(), domain), fault);
 }
 
 /** The body of a step-down. Empty unless a server is preferred: that is the only form that every version accepts. */

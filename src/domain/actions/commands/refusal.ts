@@ -83,7 +83,7 @@ export type RefusalReason =
   | 'streamsUnknown'
   /** The action is part of a sequence that was cancelled. */
   | 'calledOff'
-  /** A crash after the move could lose the only replica; see `durableMoveSince`. */
+  /** A crash after the move could lose the only replica; see the fault `moveForgotten`. */
   | 'onlyCopyAtRisk'
   /** A replica of an interest stream would be without its consumers, and discard messages. */
   | 'interestAtRisk'

@@ -1,11 +1,10 @@
 import type { ServerName, StreamKey } from '#domain/base/ids.ts';
-import { allAtLeast } from '#domain/base/version.ts';
+import { allHave } from '#domain/base/version.ts';
 import type { ConsumerModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
 import { isInService } from '#domain/cluster/model/presence.ts';
 import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
 import { isChanging, leaderOf, stepDownRefusal, type ReplicatedAsset } from '#domain/actions/preconditions/group.ts';
-import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
 import { successionOf } from '#domain/actions/preconditions/successor.ts';
 import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
 
@@ -106,7 +105,7 @@ export function stepsOfPlan(
   { servers, metas }: Pick<EvacuationCluster, 'servers' | 'metas'>,
   away: ServerName | null,
 ): readonly SequenceStep[] {
-  const supportsPreferred = allAtLeast(servers, preferredSince);
+  const supportsPreferred = allHave(servers, 'preferredLeader');
   const ofMetas = metas.flatMap(({ domain, leadership }): readonly SequenceStep[] =>
     leadership.kind === 'led' && leadership.by === away
       ? [{ command: { kind: 'metaStepDown', domain, preferred: null }, from: away }]
@@ -162,7 +161,7 @@ function kindOf({ servers, isReached }: LeaderInput, all: readonly Led[]): Candi
   const weights: Weights = new Map();
   for (const { name, presence } of servers) if (isInService(presence)) weights.set(name, 0);
   const byName = new Map(servers.map((server) => [server.name, server]));
-  const canChoose = allAtLeast(servers, preferredSince);
+  const canChoose = allHave(servers, 'preferredLeader');
   const candidates: MoveCandidate[] = [];
   for (const { group, ...one } of all) {
     const from = leaderOf(group);

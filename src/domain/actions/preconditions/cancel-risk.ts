@@ -1,9 +1,8 @@
 /** What cancelling a move can lose, because older servers move a stream's consumers apart from the stream. */
-import { mayHaveFault, parseVersion } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { quorumOf } from '#domain/cluster/raft/quorum.ts';
-import { allServersSupport } from '#domain/actions/commands/action.ts';
-import { crashSafeMoveSince } from './min-versions.ts';
+import { anyServerHas } from '#domain/actions/commands/action.ts';
 
 export function cancelMayRemove(model: ClusterModel, stream: StreamModel): boolean {
   const retention = stream.config?.retention;
@@ -14,10 +13,12 @@ export function cancelMayRemove(model: ClusterModel, stream: StreamModel): boole
 /**
  * Before 2.15, the consumers leave the old servers without waiting for the copy, and an old replica of an interest
  * stream then deletes its messages. Cancelling keeps that replica and discards the new one.
- * https://github.com/nats-io/nats-server/blob/v2.14.10/server/jetstream_cluster.go#L9104
  */
-function mayReturnToEmptiedReplica(model: ClusterModel, { replicas, configuredReplicas: size }: StreamModel): boolean {
-  if (size === null || allServersSupport(model, crashSafeMoveSince)) return false;
+function mayReturnToEmptiedReplica(
+  model: ClusterModel,
+  { domain, replicas, configuredReplicas: size }: StreamModel,
+): boolean {
+  if (size === null || !anyServerHas(model, domain, 'consumersMoveApart')) return false;
   const leaving = replicas.length - size;
   return leaving > 0 && size - leaving < quorumOf(size);
 }
@@ -27,6 +28,8 @@ function mayReturnToEmptiedReplica(model: ClusterModel, { replicas, configuredRe
  * the messages that clients pull meanwhile, and do not return to them after the move is cancelled.
  */
 function cancelMaySkipDeliveries({ servers }: ClusterModel, { replicas, configuredReplicas }: StreamModel): boolean {
-  const versions = replicas.map(({ server }) => parseVersion((server && servers.get(server)?.version) ?? ''));
-  return configuredReplicas === 1 && mayHaveFault(versions, ({ major, minor }) => major === 2 && minor === 11);
+  return (
+    configuredReplicas === 1 &&
+    replicas.some(({ server }) => hasFault(server && servers.get(server)?.version, 'cancelSkips'))
+  );
 }

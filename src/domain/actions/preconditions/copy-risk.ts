@@ -14,21 +14,14 @@
  * With a crash, scaling such a stream from two replicas to one has that fault too.
  */
 import type { AccountId, DomainName, ServerName } from '#domain/base/ids.ts';
-import { isAtLeast, parseVersion, type Version } from '#domain/base/version.ts';
+import type { Fault } from '#domain/base/server-faults.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
-import { isResponding } from '#domain/cluster/model/presence.ts';
 import { quorumOf } from '#domain/cluster/raft/quorum.ts';
 import type { Plan } from '#domain/actions/commands/command.ts';
 import type { CrashRisk } from '#domain/actions/commands/refusal.ts';
 import { detourObstacle } from './detour.ts';
 import { isInSync, leaderOf } from './group.ts';
-import {
-  crashSafeMoveSince,
-  durableMoveSince,
-  emptyVoteIgnoredSince,
-  forgetsUpdatedStreams,
-  interestCopyFaultSince,
-} from './min-versions.ts';
 import { thinningCauses } from './thinning.ts';
 
 /**
@@ -117,9 +110,9 @@ export class CopyRisks {
 
   constructor(servers: Iterable<ServerModel>, accounts: Iterable<Pick<AccountModel, 'id' | 'access'>>) {
     for (const { id, access } of accounts) if (access === 'prefix' || access === 'connection') this.#editable.add(id);
-    for (const { domain, version, presence, jetstream, isByLeaders } of servers)
-      if (isResponding(presence) && jetstream !== false && !isByLeaders)
-        this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(knownVersion(version)));
+    for (const { domain, version, jetstream, isByLeaders } of servers)
+      if (jetstream !== false && !isByLeaders)
+        this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(version));
   }
 
   /** The risk that remains after any detour. */
@@ -138,7 +131,7 @@ export class CopyRisks {
     const risk = this.#ofCopying(stream, judged);
     // A detour waits for every replica, so it is not taken to get rid of one that is behind.
     const isNeeded = risk === 'interestAtRisk' || (risk === 'crashDuringScalingDown' && replicas.every(isInSync));
-    return isNeeded && detourObstacle(stream) === null && !this.#anyBefore(domain, durableMoveSince);
+    return isNeeded && detourObstacle(stream) === null && !this.#anyHas(domain, 'moveForgotten');
   }
 
   /** The risk of making the change with one request, as other tools do. */
@@ -146,12 +139,9 @@ export class CopyRisks {
     return this.#ofCopying(stream, change) ?? this.#ofUpdating(stream, change);
   }
 
-  /** It concerns every edit, so it is not assumed of a server whose version is unknown. */
   #ofUpdating({ domain, cluster }: StreamModel, { size }: PeerChange): CopyRisk | null {
     const cannotSpareOne = cluster !== null && size === quorumOf(size);
-    return cannotSpareOne && [...(this.#versions.get(domain) ?? [])].some(forgetsUpdatedStreams)
-      ? 'crashAfterUpdate'
-      : null;
+    return cannotSpareOne && this.#anyHas(domain, 'updateForgotten') ? 'crashAfterUpdate' : null;
   }
 
   #ofCopying(
@@ -159,34 +149,21 @@ export class CopyRisks {
     { kind, kept, size, takesLeader = false, switchesInterest = false }: PeerChange,
   ): CopyRisk | null {
     const isInterest = config?.retention === 'interest' || switchesInterest;
-    const hasNewerFault = isInterest && this.#anyFrom(domain, interestCopyFaultSince);
+    const hasNewerFault = isInterest && this.#anyHas(domain, 'interestCopy');
     if (hasNewerFault && kind === 'scale' && size === 1 && replicas.length === 2) return 'crashDuringScalingDown';
     if (kept >= quorumOf(size)) return hasNewerFault && takesLeader ? 'interestAtRisk' : null;
     if (hasNewerFault || (isInterest && kind === 'move')) return 'interestAtRisk';
-    const anyBefore = (fixed: Version) => this.#anyBefore(domain, fixed);
     if (kind === 'scale')
-      return anyBefore(kept === 1 ? crashSafeMoveSince : emptyVoteIgnoredSince) ? 'crashDuringScaling' : null;
+      return this.#anyHas(domain, kept === 1 ? 'crashDuringCopy' : 'emptyVotes') ? 'crashDuringScaling' : null;
     if (size > 1) return null;
-    if (anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
-    return anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
+    if (this.#anyHas(domain, 'moveForgotten')) return 'onlyCopyAtRisk';
+    return this.#anyHas(domain, 'crashDuringCopy') ? 'crashDuringMove' : null;
   }
 
-  #anyFrom(domain: DomainName, first: Version): boolean {
-    return this.#versionsIn(domain).some((version) => version === null || isAtLeast(version, first));
+  /** Any server of the domain may get the replica or lead the meta group, even one that does not respond now. */
+  #anyHas(domain: DomainName, fault: Fault): boolean {
+    return [...(this.#versions.get(domain) ?? [null])].some((version) => hasFault(version, fault));
   }
-
-  #anyBefore(domain: DomainName, fixed: Version): boolean {
-    return this.#versionsIn(domain).some((version) => !isAtLeast(version, fixed));
-  }
-
-  /** Any server of the domain may get the replica or lead the meta group. An unknown version may have any fault. */
-  #versionsIn(domain: DomainName): readonly (string | null)[] {
-    return [...(this.#versions.get(domain) ?? [null])];
-  }
-}
-
-function knownVersion(text: string | null): string | null {
-  return text !== null && parseVersion(text) !== null ? text : null;
 }
 
 /** If this change is unsafe, adds a detour to its plan and any risk that a person still has to accept, or refuses it. */

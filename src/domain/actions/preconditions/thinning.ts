@@ -1,10 +1,9 @@
 /** How a change can leave one replica without messages that the others keep. A plan names these, and goes ahead. */
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { exceeds } from '#domain/config/stream/context.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import type { Plan, ThinningCause } from '#domain/actions/commands/command.ts';
-import { thinsUpdatedStreams, wholeScaleUpSince } from './min-versions.ts';
 
 interface Change {
   readonly kept: number;
@@ -18,9 +17,9 @@ export function thinningCauses(
   { kept, size, switchesInterest = false }: Change,
 ): readonly ThinningCause[] {
   const isInterest = config?.retention === 'interest' || switchesInterest;
-  const versions = replicas.map(({ server }) => (server && servers.get(server)?.version) ?? null);
-  const isOld = versions.some((version) => version !== null && !isAtLeast(version, wholeScaleUpSince));
-  const isFaulty = isInterest && versions.some(thinsUpdatedStreams);
+  const versions = replicas.map(({ server }) => server && servers.get(server)?.version);
+  const isOld = versions.some((version) => hasFault(version, 'scaleUpSkips'));
+  const isFaulty = isInterest && versions.some((version) => hasFault(version, 'updateThins'));
   return [
     ...(isInterest && kept < size ? (['newReplica'] as const) : []),
     ...(isOld && replicas.length === 1 && size > 1 ? (['earlyWrite'] as const) : []),

@@ -2,7 +2,7 @@ import { add, compare, subtract, type Count } from '#domain/base/count.ts';
 import { natsCommand } from '#domain/base/shell.ts';
 import { isSystemMade } from '#domain/base/system-streams.ts';
 import type { ServerMs } from '#domain/base/time.ts';
-import type { Version } from '#domain/base/version.ts';
+import type { Feature } from '#domain/base/server-features.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ConsumerFacts, ConsumerProgress, PriorityGroup } from '#domain/config/consumer/info.ts';
 import {
@@ -14,7 +14,6 @@ import {
 import type { Command } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
-import { pauseSince, resetSince } from '#domain/actions/preconditions/min-versions.ts';
 import { assetPlan, jsonBody } from './asset.ts';
 import {
   consumerAddress,
@@ -75,7 +74,7 @@ export const consumerPause: Action<Pause> = {
     const facts = factsIn(context.preflight);
     const { until } = command;
     return assetPlan(command, at.stream, context, {
-      reason: refusalSince(model, at, facts, context, pauseSince, (known) => pauseRefusal(until, known)),
+      reason: refusalSince(model, at, facts, context, 'consumerPause', (known) => pauseRefusal(until, known)),
       basis: consumerBasis(facts, String(facts?.pauseUntil ?? '')),
       effect: {
         kind: 'consumerPauses',
@@ -109,7 +108,7 @@ export const consumerReset: Action<Reset> = {
     const { sequence } = command;
     const last = model.streams.get(at.stream)?.state?.lastSeq ?? null;
     return assetPlan(command, at.stream, context, {
-      reason: refusalSince(model, at, facts, context, resetSince, (known) => {
+      reason: refusalSince(model, at, facts, context, 'consumerReset', (known) => {
         if (sequence !== null && last !== null && compare(sequence, add(last, 1)) > 0) return 'sequenceBeyond';
         return resetRefusal(command, known, context.preflight);
       }),
@@ -148,7 +147,7 @@ export const consumerUnpin: Action<Unpin> = {
     const facts = factsIn(context.preflight);
     const group = groupIn(facts, command.group);
     return assetPlan(command, at.stream, context, {
-      reason: refusalSince(model, at, facts, context, pauseSince, (known) =>
+      reason: refusalSince(model, at, facts, context, 'consumerPause', (known) =>
         known.priorityPolicy !== 'pinned_client' || group === null || group.client === null ? 'notPinned' : null,
       ),
       basis: consumerBasis(facts, group?.client ?? ''),
@@ -195,12 +194,12 @@ function refusalSince(
   at: ConsumerAddress,
   facts: ConsumerFacts | null,
   context: PermitContext,
-  since: Version,
+  feature: Feature,
   judge: (facts: ConsumerFacts) => RefusalReason | null,
 ): RefusalReason | null {
   const reason = consumerRefusal(model, at, facts, context);
   if (reason !== null) return reason;
-  if (!allServersSupport(model, since)) return 'versionTooOld';
+  if (!allServersSupport(model, feature)) return 'versionTooOld';
   return facts === null ? 'consumerUnread' : judge(facts);
 }
 

@@ -10,17 +10,19 @@ import type { Command } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
 import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
 import { evacuation } from '#domain/actions/evacuation/plan.ts';
+import { thinningCauses } from '#domain/actions/preconditions/thinning.ts';
 import { planCommand } from './actions.ts';
 
 const [domain, n1] = [domainName(''), serverName('n1')];
 const stream = streamKey(domain, accountId('APP'), streamName('S'));
 const names = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
+const six = aCluster().withServers(...names);
 
 type Retention = 'limits' | 'interest' | 'workqueue';
 
 /** Six servers, of which the first hold these streams. */
 function cluster(version: string, retention: Retention, replicas: number, streams = ['S']): ClusterModel {
-  const servers = names.reduce((all, name) => all.changeServer(name, { version }), aCluster().withServers(...names));
+  const servers = names.reduce((all, name) => all.changeServer(name, { version }), six);
   const spec = { config: true, retention };
   return modelOf(
     streams.reduce((all, name) => all.withStream(name, names.slice(0, replicas), spec), servers).poll(0),
@@ -184,6 +186,23 @@ describe('servers of several versions', () => {
     expect(scale(withServer(cluster('2.14.10', 'interest', 2), 'n6', { version: null }), 4)).toBe(
       'refused: interestAtRisk',
     );
+  });
+
+  it('include one that does not respond, because it can come back', () => {
+    const { presence } = modelOf([...six.poll(0), ...six.kill('n6').poll(100)], 200).servers.get(serverName('n6'))!;
+    const withSilent = (version: string, replicas: number) =>
+      withServer(cluster('2.15.3', 'limits', replicas), 'n6', { version, presence });
+    expect(presence.kind).not.toBe('answering');
+    expect(move(withSilent('2.14.10', 1))).toBe('crashDuringMove');
+    expect(edit(withSilent('2.11.17', 2), { description: '"Orders"' })).toBe('crashAfterUpdate');
+  });
+
+  it.each([null, 'dev'])('may forget an updated stream, or thin a replica, if a version is %s', (version) => {
+    const unknown = (retention: Retention) => withServer(cluster('2.15.3', retention, 1), 'n1', { version });
+    expect(edit(unknown('limits'), { description: '"Orders"' })).toBe('crashAfterUpdate');
+    const model = unknown('interest');
+    const shared = { ...model.streams.get(stream)!, state: null };
+    expect(thinningCauses(model, shared, { kept: 1, size: 3 })).toEqual(['newReplica', 'earlyWrite', 'restart']);
   });
 
   it.each([{ domain: domainName('edge') }, { jetstream: false }])('do not include one with %j', (elsewhere) => {

@@ -4,21 +4,18 @@
  */
 import { compare, type Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
-import { consumersAtRisk, mayHaveAckAllFault } from '#domain/cluster/diagnosis/servers/ack-all-fault.ts';
+import { consumersAtRisk } from '#domain/cluster/diagnosis/servers/ack-all-fault.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
 import { nameOfConsumer } from '#domain/config/consumer/fields.ts';
 import { limitCauses } from '#domain/config/removal/limits.ts';
 import type { ConsumerInterest } from '#domain/config/removal/stored-messages.ts';
-import type { PermitContext } from '#domain/actions/commands/action.ts';
+import { anyServerHas, type PermitContext } from '#domain/actions/commands/action.ts';
 import type { Command, Plan } from '#domain/actions/commands/command.ts';
 import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
 
-export function mayLoseAcks({ servers }: ClusterModel, stream: StreamKey): boolean {
-  const { domain } = streamPlace(stream);
-  return [...servers.values()].some(
-    (one) => one.domain === domain && one.jetstream !== false && mayHaveAckAllFault(one),
-  );
+export function mayLoseAcks(model: ClusterModel, stream: StreamKey): boolean {
+  return anyServerHas(model, streamPlace(stream).domain, 'removalAcksAll');
 }
 
 /** The stream in which the command can trigger the fault, because it removes a message and keeps an older one. */

@@ -3,6 +3,7 @@ import { aCluster, at } from '#testing/builders.ts';
 import { modelOf } from '#testing/replay.ts';
 import { worker } from '#testing/work-states.ts';
 import { accountId, consumerPlace, domainName, peerId, serverName, streamKey, streamName } from '#domain/base/ids.ts';
+import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { defaultMaxAge } from '#domain/actions/commands/action.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
 import { isPlanStillValid, planCommand } from './actions.ts';
@@ -12,7 +13,7 @@ const stream = streamKey(domain, accountId('APP'), streamName('S'));
 const servers = ['n1', 'n2', 'n3'];
 
 /** `S` is led by n1, and each of its servers has an R1 consumer of the server's name, as far as it has been read. */
-function planOf(command: Command, version: string, read = servers, config = {}) {
+function modelOn(version: string, read = servers, config = {}) {
   const cluster = servers
     .reduce((all, name) => all.withServer(name, { version }), aCluster())
     .withStream('S', servers, { config: true });
@@ -21,10 +22,16 @@ function planOf(command: Command, version: string, read = servers, config = {}) 
     const consumers = read.includes(name) ? [worker({ group: { ...group, desired: null } }, config, name)] : [];
     return cluster.changeStream('S', { consumers, consumerCount: 1 }).placementOf(name, 20);
   });
-  const model = modelOf([...cluster.liveness(0), ...cluster.statsz(10), ...placements], 200);
+  return modelOf([...cluster.liveness(0), ...cluster.statsz(10), ...placements], 200);
+}
+
+function planIn(model: ClusterModel, command: Command) {
   const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'] };
   return planCommand(model, command, context);
 }
+
+const planOf = (command: Command, version: string, read = servers, config = {}) =>
+  planIn(modelOn(version, read, config), command);
 
 const lostBy = (command: Command, version: string) =>
   planOf(command, version).losesPositions?.map((key) => consumerPlace(key).name);
@@ -44,6 +51,7 @@ it.each<[string, Command, string, readonly string[] | undefined]>([
   ['scaling down on older servers', { kind: 'streamScale', stream, replicas: 1 }, '2.14.10', ['n2', 'n3']],
   ['scaling down on 2.15', { kind: 'streamScale', stream, replicas: 1 }, '2.15.3', undefined],
   ['scaling up', { kind: 'streamScale', stream, replicas: 5 }, '2.14.10', undefined],
+  ['moving a replica on unknown servers', { kind: 'streamMove', stream, from: n3 }, 'dev', servers],
   ['moving a replica', { kind: 'streamMove', stream, from: n3 }, '2.14.10', undefined],
   [
     'moving a replica where a crash forgets updated streams',
@@ -53,6 +61,14 @@ it.each<[string, Command, string, readonly string[] | undefined]>([
   ],
 ])('%s names the consumers that can lose their position', (_, command, version, names) => {
   expect(lostBy(command, version)).toEqual(names);
+});
+
+it('counts an older server that does not respond', () => {
+  const model = modelOn('2.15.3');
+  const old = aCluster().withServer('n1').withServer('n3', { version: '2.14.10' });
+  const silent = modelOf([...old.poll(0), ...old.kill('n3').poll(100)], 200).servers.get(n3)!;
+  const mixed = { ...model, servers: new Map(model.servers).set(n3, silent) };
+  expect(planIn(mixed, { kind: 'streamPeerRemove', stream, server: n3 }).losesPositions).toHaveLength(3);
 });
 
 it.each<[string, Command]>([

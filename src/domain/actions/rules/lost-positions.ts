@@ -1,21 +1,14 @@
 import { fingerprint } from '#lib/fingerprint.ts';
-import type { ConsumerKey, ServerName, StreamKey } from '#domain/base/ids.ts';
-import type { Version } from '#domain/base/version.ts';
+import { streamPlace, type ConsumerKey, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
 import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
 import { expiresSooner } from '#domain/config/removal/consumers.ts';
-import { allServersSupport, type PermitContext } from '#domain/actions/commands/action.ts';
+import { anyServerHas, type PermitContext } from '#domain/actions/commands/action.ts';
 import type { Plan, PlanBasis } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
-import { forgetsUpdatedStreams } from '#domain/actions/preconditions/min-versions.ts';
 import { isOn, type PeerIdentity } from './server-loss.ts';
-
-/**
- * From this version on, a consumer's state is replicated to its new server when its stream is scaled down. Older ones copy only its delivered
- * sequence and ack floor, so its outstanding acks are never redelivered.
- */
-export const consumersMigrateSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 
 /** Names the consumers whose position a change can lose, other than those that it deletes or resets on purpose. */
 export function withLostPositions(plan: Plan, model: ClusterModel, context: PermitContext): Plan {
@@ -61,7 +54,7 @@ function onForgetfulServer(model: ClusterModel, stream: StreamKey): readonly Con
   // A stream without other replicas has a risk of its own.
   if ((model.streams.get(stream)?.replicas.length ?? 0) < 2) return [];
   const isForgetful = ({ server }: ReplicaModel) =>
-    forgetsUpdatedStreams((server && model.servers.get(server)?.version) ?? null);
+    hasFault(server && model.servers.get(server)?.version, 'updateForgotten');
   const isExposed = ({ replicas, config }: ConsumerModel) =>
     isLasting({ config }) && replicas.length === 1 && replicas.every(isForgetful);
   return keysOf(consumersOf(model, stream).filter(isExposed));
@@ -76,7 +69,7 @@ function byScalingDown(
   const comparison = preflight?.kind === 'streamAgainst' ? preflight.comparison : null;
   const size = effect.kind === 'replicasChange' ? effect.to : comparison?.moves === true ? comparison.replicas : null;
   const dropped = basis.members.length - (size ?? Infinity);
-  if (dropped <= 0 || allServersSupport(model, consumersMigrateSince)) return [];
+  if (dropped <= 0 || !anyServerHas(model, streamPlace(stream).domain, 'consumersMoveApart')) return [];
   // The servers choose which replicas go, and keep the leader's.
   const followers = basis.members.filter((server) => server !== basis.leader);
   return keysOf(confinedTo(model, stream, followers, dropped));
@@ -84,7 +77,7 @@ function byScalingDown(
 
 /** Older servers move a consumer ahead of its stream. If it is then only on new servers, a cancellation starts it again. */
 function byCancelling(model: ClusterModel, stream: StreamModel | undefined) {
-  if (stream === undefined || allServersSupport(model, consumersMigrateSince)) return [];
+  if (stream === undefined || !anyServerHas(model, stream.domain, 'consumersMoveApart')) return [];
   const size = stream.configuredReplicas ?? 1;
   const added = stream.replicas.length - size;
   return keysOf(consumersOf(model, stream.key).filter(({ replicas }) => Math.min(size, replicas.length) <= added));
@@ -93,9 +86,9 @@ function byCancelling(model: ClusterModel, stream: StreamModel | undefined) {
 /** Older servers can place every consumer of the stream anew, so one on a live server may start again elsewhere. */
 function byPeerRemoval(model: ClusterModel, stream: StreamModel | undefined, peer: PeerIdentity) {
   if (stream?.replicas.some((replica) => isOn(replica, peer)) !== true) return [];
-  const migrate = allServersSupport(model, consumersMigrateSince);
+  const moveApart = anyServerHas(model, stream.domain, 'consumersMoveApart');
   const isExposed = ({ replicas }: ConsumerModel) =>
-    replicas.every((replica) => isOn(replica, peer)) || (!migrate && replicas.length < stream.replicas.length);
+    replicas.every((replica) => isOn(replica, peer)) || (moveApart && replicas.length < stream.replicas.length);
   return keysOf(consumersOf(model, stream.key).filter(isExposed));
 }
 

@@ -13,7 +13,6 @@ import {
 } from '#domain/actions/commands/action.ts';
 import { rescueChecks, type Command } from '#domain/actions/commands/command.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
-import { rescueSince } from '#domain/actions/preconditions/min-versions.ts';
 
 type MetaRescueCommand = Extract<Command, { kind: 'metaRescue' }>;
 
@@ -85,7 +84,7 @@ function refusal(
   if (common !== null) return common;
   if (!meta || meta.quorum.have === null || meta.quorum.have === 0) return 'dataTooOld';
   if (meta.leadership.kind === 'led') return 'hasLeader';
-  if (!allServersSupport(model, rescueSince)) return 'versionTooOld';
+  if (!allServersSupport(model, 'metaRescue')) return 'versionTooOld';
   const leaderless = leaderlessFor(meta, context);
   if (leaderless === null || leaderless < rescueAfter)
     return meta.quorum.have < meta.quorum.need ? 'tooSoon' : 'quorumThere';

@@ -1,6 +1,5 @@
 import type { DomainName, ServerName } from '#domain/base/ids.ts';
 import { domainOptions, natsCommand } from '#domain/base/shell.ts';
-import type { Version } from '#domain/base/version.ts';
 import type { ClusterModel, MetaGroup } from '#domain/cluster/model/cluster-model.ts';
 import {
   allServersSupport,
@@ -12,7 +11,6 @@ import {
 } from '#domain/actions/commands/action.ts';
 import type { Command, LeaderChange, LeaderPlacement, Permit, Plan } from '#domain/actions/commands/command.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
-import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
 import {
   leaderChangeOf,
   metaSuccessionOf,
@@ -21,9 +19,6 @@ import {
 } from '#domain/actions/preconditions/successor.ts';
 
 type MetaStepDownCommand = Extract<Command, { kind: 'metaStepDown' }>;
-
-/** An empty body and a cluster placement work from 2.9 on; other bodies are not safe to send before 2.11. */
-const since: Version = { major: 2, minor: 9, patch: 0, pre: '' };
 
 /**
  * The meta leader steps down, and its peers elect another.
@@ -77,7 +72,7 @@ function refusal(model: ClusterModel, command: MetaStepDownCommand, context: Per
   if (meta.leadership.kind !== 'led') return isLeaderNotResponding(model, meta) ? 'leaderSilent' : 'noLeader';
   if (common !== null || meta.asOf === null || isTooOld(meta.asOf, context)) return 'dataTooOld';
   const { preferred, within } = command;
-  if (!allServersSupport(model, preferred === null && within?.kind !== 'tag' ? since : preferredSince))
+  if (!allServersSupport(model, preferred === null && within?.kind !== 'tag' ? 'metaStepDown' : 'preferredLeader'))
     return 'versionTooOld';
   const all = metaSuccessionOf(model.servers, meta);
   const there = successionWithin(model, all, within);
@@ -97,7 +92,7 @@ function effectOf(
   { preferred, within }: MetaStepDownCommand,
 ): LeaderChange {
   const all = meta ? metaSuccessionOf(model.servers, meta) : { fit: [], best: [], unfit: [] };
-  const canChoose = allServersSupport(model, preferredSince);
+  const canChoose = allServersSupport(model, 'preferredLeader');
   return {
     ...leaderChangeOf(successionWithin(model, all, within), preferred, canChoose),
     places: placesOf(model, all.fit),
@@ -123,7 +118,7 @@ function placesOf(model: ClusterModel, others: readonly ServerName[]): readonly 
   const tags = [...new Set(servers.flatMap((server) => server.tags))].sort();
   const places: readonly LeaderPlacement[] = [
     ...clusters.map((name): LeaderPlacement => ({ kind: 'cluster', name })),
-    ...(allServersSupport(model, preferredSince) ? tags.map((tag): LeaderPlacement => ({ kind: 'tag', tag })) : []),
+    ...(allServersSupport(model, 'preferredLeader') ? tags.map((tag): LeaderPlacement => ({ kind: 'tag', tag })) : []),
   ];
   return places.filter((within) => !others.every((name) => isWithin(model, name, within)));
 }

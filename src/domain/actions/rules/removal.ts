@@ -3,10 +3,9 @@ import { add } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
 import { consumerPlace, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
-import { versionsIn } from '#domain/base/version.ts';
+import { anyHas, versionsIn } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { upstreamOf } from '#domain/cluster/model/upstreams.ts';
-import { sourcingMayDrop } from '#domain/config/removal/consumers.ts';
 import { removalByPurge, removalOf, uncounted, type ContentChange } from '#domain/config/removal/removal.ts';
 import { readRequestedConfig } from '#domain/config/schema/compare-config.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
@@ -34,7 +33,7 @@ export function withRemoval(plan: Plan, model: ClusterModel, context: PermitCont
 function mayEmptyReplica({ servers }: ClusterModel, { upstream }: NewUpstream): boolean {
   if (upstream === undefined || upstream.replicas.length < 2) return false;
   const retention = upstream.config?.retention ?? 'interest';
-  return retention === 'interest' && sourcingMayDrop(versionsIn(servers.values(), upstream.domain));
+  return retention === 'interest' && anyHas(versionsIn(servers.values(), upstream.domain), 'sourcingDrops');
 }
 
 function removalIn({ command, effect }: Plan, model: ClusterModel, context: PermitContext): Removal | undefined {

@@ -11,7 +11,6 @@ import {
 import type { Command, Plan } from '#domain/actions/commands/command.ts';
 import { noPreflight, noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
-import { serverCallsSince } from '#domain/actions/preconditions/min-versions.ts';
 
 type ClientNudge = Extract<Command, { kind: 'clientNudge' }>;
 type ClientClose = Extract<Command, { kind: 'clientClose' }>;
@@ -136,7 +135,7 @@ function serverRefusal(model: ClusterModel, name: ServerName, context: PermitCon
   if (common !== null) return common;
   const server = model.servers.get(name);
   if (!server?.id || server.presence.kind !== 'answering') return 'serverSilent';
-  return allServersSupport(model, serverCallsSince) ? null : 'versionTooOld';
+  return allServersSupport(model, 'serverCalls') ? null : 'versionTooOld';
 }
 
 function partsOf({ now }: PermitContext, reason: RefusalReason | null) {

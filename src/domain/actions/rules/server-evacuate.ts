@@ -15,7 +15,6 @@ import { alarmIn } from '#domain/actions/evacuation/next-step.ts';
 import { evacuation } from '#domain/actions/evacuation/plan.ts';
 import { CopyRisks, moveOfOne } from '#domain/actions/preconditions/copy-risk.ts';
 import { isChanging, leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
-import { evacuateSince } from '#domain/actions/preconditions/min-versions.ts';
 import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
 
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
@@ -61,7 +60,7 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   const { domain, server: name } = command;
   const common = commonRefusal(model, context);
   if (common !== null) return common;
-  if (!allServersSupport(model, evacuateSince)) return 'versionTooOld';
+  if (!allServersSupport(model, 'evacuation')) return 'versionTooOld';
   const meta = model.metas.get(domain);
   if (meta?.leadership.kind !== 'led') return 'noMetaLeader';
   if (meta.asOf === null || isTooOld(meta.asOf, context)) return 'dataTooOld';

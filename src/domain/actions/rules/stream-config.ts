@@ -4,7 +4,7 @@ import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-mo
 import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
 import type { ConfigComparison } from '#domain/config/schema/compare-config.ts';
 import {
-  allServersSupport,
+  anyServerHas,
   commonRefusal,
   type Action,
   type PermitContext,
@@ -21,7 +21,6 @@ import { withOverLimit } from '#domain/actions/preconditions/thinning.ts';
 import { administrationRefusal } from './administration.ts';
 import { assetPlan, configRefusal, type AssetParts } from './asset.ts';
 import { forwardsToServers } from './forwarding.ts';
-import { consumersMigrateSince } from './lost-positions.ts';
 import { replicasRefusal } from './stream-scale.ts';
 
 type StreamCreateCommand = Extract<Command, { kind: 'streamCreate' }>;
@@ -208,7 +207,8 @@ function hasOddConsumer(
   { replicas }: ConfigComparison,
   { stored }: PermitContext,
 ): boolean {
-  if (stream.config?.retention === 'interest' || allServersSupport(model, consumersMigrateSince)) return false;
+  if (stream.config?.retention === 'interest' || !anyServerHas(model, stream.domain, 'followersSwitchRetention'))
+    return false;
   // The model may not have the settings of a new consumer yet, and the list is read only for a stream with messages.
   const consumers = [...consumersOf(model, stream.key), ...(stored?.get(stream.key)?.consumers ?? [])];
   return consumers.some(({ config }) => config !== null && config.replicas !== 0 && config.replicas !== replicas);

@@ -13,7 +13,6 @@ import type { Command, Effect, Plan, TagChoice } from '#domain/actions/commands/
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { moveOfOne, withCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
 import { isChanging, verifyReplicas } from '#domain/actions/preconditions/group.ts';
-import { evacuateSince, moveTagsSince } from '#domain/actions/preconditions/min-versions.ts';
 import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
 import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './stream-replicas.ts';
 
@@ -68,7 +67,7 @@ function requestOf(
 
 /** Whether the account's own API can express the move, and the servers support it. */
 function isPlain(model: ClusterModel, { tag }: Move): boolean {
-  return tag === undefined && allServersSupport(model, evacuateSince);
+  return tag === undefined && allServersSupport(model, 'evacuation');
 }
 
 function effectOf(model: ClusterModel, stream: StreamModel | undefined, { from, tag }: Move): ReplicaRemovalEffect {
@@ -98,7 +97,7 @@ function tagsOf(
  * move. So only streams without a placement may use tags there.
  */
 function takesTags(model: ClusterModel, { config }: StreamModel): boolean {
-  if (allServersSupport(model, moveTagsSince)) return true;
+  if (allServersSupport(model, 'moveTags')) return true;
   return config !== null && config.placementTags.length === 0 && (config.placementCluster ?? '') === '';
 }
 

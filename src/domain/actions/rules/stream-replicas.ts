@@ -27,7 +27,6 @@ import {
   peersOf,
   verifyReplicas,
 } from '#domain/actions/preconditions/group.ts';
-import { evacuateSince } from '#domain/actions/preconditions/min-versions.ts';
 import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
 import { administrationRefusal } from './administration.ts';
 
@@ -76,7 +75,7 @@ export const streamCancelMove: Action<CancelMove> = {
       request: stream ? { subject, body: '{}' } : null,
       // The CLI sends this as the account itself, which servers accept from 2.15 on.
       ...cliWithFallback(
-        stream && allServersSupport(model, evacuateSince)
+        stream && allServersSupport(model, 'evacuation')
           ? natsCommand('stream cluster cancel-move', [stream.name])
           : null,
         natsRequest(subject, '{}'),

@@ -111,6 +111,7 @@ describe('restoring a stream', () => {
     for (const ms of [1_000, 20_000, 40_000])
       expect(asked('n3', '2.15.1', ms)).toEqual({ kind: 'refused', reason: 'serverYoung' });
     expect(asked('n3', '2.15.1', 46_000)).toEqual({ kind: 'allowed' });
+    expect(asked('n3', 'dev', 1_000)).toEqual({ kind: 'refused', reason: 'serverYoung' });
     // Before 2.15 a restore creates its consumers last.
     expect(asked('n3', '2.14.9', 1_000)).toEqual({ kind: 'allowed' });
   });

@@ -3,7 +3,7 @@ import { add, approximate, compare, subtract } from '#domain/base/count.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import { natsCommand } from '#domain/base/shell.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { asRemoval, between } from '#domain/config/removal/stored-messages.ts';
 import { readRequestedConfig, type ConfigComparison } from '#domain/config/schema/compare-config.ts';
@@ -20,7 +20,6 @@ import {
 import type { Command, Plan } from '#domain/actions/commands/command.ts';
 import { nameInConfig } from '#domain/actions/commands/config-name.ts';
 import { containsAll } from '#domain/actions/commands/stream-totals.ts';
-import { consumersFirstSince } from '#domain/actions/preconditions/min-versions.ts';
 import { assetPlan } from './asset.ts';
 import { comparisonIn, newStreamKey, newStreamParts, verifyConfig } from './stream-config.ts';
 
@@ -87,7 +86,6 @@ export function expiredIn({ config, state, holding }: StreamRestoreCommand, now:
 /**
  * A server deletes unassigned consumers once, 30 s after it has joined the meta group. From 2.15 on, a restore's
  * consumers exist from the first chunk but are assigned only after the last.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L1891
  */
 function isAnyRecentlyStarted(
   { servers }: ClusterModel,
@@ -98,7 +96,7 @@ function isAnyRecentlyStarted(
     (server) =>
       server.domain === domain &&
       server.jetstream !== false &&
-      isAtLeast(server.version, consumersFirstSince) &&
+      hasFault(server.version, 'restoreOrphans') &&
       server.upSince !== null &&
       now - server.upSince < orphanCheckDelay,
   );

@@ -18,7 +18,6 @@ import {
   verifyStepDown,
   type ReplicatedAsset,
 } from '#domain/actions/preconditions/group.ts';
-import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
 import { leaderChangeOf, successionOf, successionRefusal } from '#domain/actions/preconditions/successor.ts';
 
 type StreamStepDown = Extract<Command, { kind: 'streamStepDown' }>;
@@ -80,7 +79,7 @@ function stepDownPlan(
   const reason = refusal(model, command.preferred, context, stream, group);
   const prefix = stream ? context.apiPrefix(stream.account, stream.domain) : null;
   const succession = stream && group ? successionOf(model.servers, stream, group) : { fit: [], best: [], unfit: [] };
-  const effect = leaderChangeOf(succession, command.preferred, allServersSupport(model, preferredSince));
+  const effect = leaderChangeOf(succession, command.preferred, allServersSupport(model, 'preferredLeader'));
   const preferred = effect.chosen ?? command.preferred;
   return {
     command,
@@ -108,6 +107,6 @@ function refusal(
   const state = groupRefusal(model, group, context);
   if (state !== null) return state;
   if (isChanging(stream)) return 'changing';
-  if (preferred !== null && !allServersSupport(model, preferredSince)) return 'versionTooOld';
+  if (preferred !== null && !allServersSupport(model, 'preferredLeader')) return 'versionTooOld';
   return stepDownRefusal(group, successionRefusal(successionOf(model.servers, stream, group), preferred));
 }

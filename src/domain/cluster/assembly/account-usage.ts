@@ -1,7 +1,7 @@
 import { add, compare, count, type Count, type Limit } from '#domain/base/count.ts';
 import { defaultAccount, type AccountId, type DomainName, type ServerName } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
-import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import type {
   AccountClaims,
   AccountJetStream,
@@ -140,9 +140,6 @@ function consumerCounts(streams: readonly StreamModel[] | null): readonly number
   return counts !== undefined && counts.length === streams?.length ? counts : null;
 }
 
-/** Before this version, a tier's limit was for all replicas together. */
-const limitPerReplicaSince: Version = { major: 2, minor: 10, patch: 11, pre: '' };
-
 /** JSZ is the most recent source, but does not break usage down by tier. */
 function quotaOf(
   report: Reported<AccountJetStream>,
@@ -152,7 +149,7 @@ function quotaOf(
   const tier = limits?.tier ?? null;
   const info = limits !== null && 'storage' in limits ? limits : null;
   const replicas = Number(/^R([1-9])$/.exec(tier ?? '')?.[1] ?? 1);
-  const factor = isAtLeast(report.server.version, limitPerReplicaSince) ? replicas : 1;
+  const factor = hasFeature(report.server.version, 'limitPerReplica') ? replicas : 1;
   const streams = tier === null ? ofDomain : withReplicas(ofDomain, replicas);
   const bytes = (kind: 'storage' | 'memory', max: 'maxStorage' | 'maxMemory') =>
     tier === null

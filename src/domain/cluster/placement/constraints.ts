@@ -1,6 +1,6 @@
 import { compare, max, subtract, type Count } from '#domain/base/count.ts';
 import { clusterName, type ClusterName, type DomainName, type ServerName } from '#domain/base/ids.ts';
-import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import type { ReportedStreamConfig, ServerLimits } from '#domain/replies/jsz.ts';
 import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isInLameDuck } from '#domain/cluster/model/presence.ts';
@@ -72,9 +72,6 @@ export interface PlacementContext {
   readonly options: ReadonlyMap<DomainName, MetaOptions>;
 }
 
-/** https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L11306-L11309 */
-const haLimitExemptsR1Since: Version = { major: 2, minor: 15, patch: 0, pre: '' };
-
 export function placementContext(servers: readonly ServerModel[]): PlacementContext {
   const options = new Map<DomainName, MetaOptions>();
   for (const { domain, metaRole, totals, version } of servers)
@@ -82,7 +79,7 @@ export function placementContext(servers: readonly ServerModel[]): PlacementCont
       options.set(domain, {
         uniqueTag: totals.uniqueTag,
         maxHaAssets: totals.maxHaAssets,
-        limitsAll: !isAtLeast(version, haLimitExemptsR1Since),
+        limitsAll: !hasFeature(version, 'haLimitExemptsR1'),
         limits: totals.limits,
       });
   return { servers: new Map(servers.map((server) => [server.name, server])), options };

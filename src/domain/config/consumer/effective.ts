@@ -1,7 +1,7 @@
 import type { Count, Limit } from '#domain/base/count.ts';
 import type { DurationNs } from '#domain/base/time.ts';
+import { isKnownToHave } from '#domain/base/version.ts';
 import { minute, second } from '#domain/config/schema/duration.ts';
-import { hasFix } from '#domain/config/schema/release.ts';
 import { cappedBy, limitsFor } from '#domain/config/stream/context.ts';
 import type { ConsumerContext } from './context.ts';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields.ts';
@@ -40,7 +40,7 @@ export function effectiveConsumer(
 
 /** Older servers replace whatever is given. */
 function flowHeartbeat({ heartbeat }: ConsumerConfig, version: ConsumerContext['version']): DurationNs {
-  return heartbeat > 0 && hasFix(version, [14, 11], [15, 4]) ? heartbeat : second;
+  return heartbeat > 0 && !isKnownToHave(version, 'heartbeatReplaced') ? heartbeat : second;
 }
 
 const atLeastZero = (value: Count): Count => (value < 0 ? 0 : value);

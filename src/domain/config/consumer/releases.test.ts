@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { consumerSamples, moreConsumerSamples } from '#testing/asset-config/consumer-samples.ts';
-import { parseVersion } from '#domain/base/version.ts';
-import type { SinceRelease } from '#domain/config/schema/field.ts';
+import { parseVersion, type SinceRelease } from '#domain/base/version.ts';
 import { streamConfig } from '#domain/config/stream/fields.ts';
 import { consumerConfig, consumerFields, type ConsumerConfig } from './fields.ts';
 import { natsConsumerAdd } from './nats-command.ts';

@@ -1,8 +1,8 @@
 import { compare } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
 import { minute, second } from '#domain/config/schema/duration.ts';
-import { hasFix } from '#domain/config/schema/release.ts';
 import { overlapBetween } from '#domain/base/subjects.ts';
+import { isKnownToHave } from '#domain/base/version.ts';
 import type { ConsumerContext } from './context.ts';
 import { filtersOf, isPush, nameOfConsumer, type ConsumerConfig } from './fields.ts';
 import type { ConsumerProblemCollector } from './rules.ts';
@@ -24,7 +24,9 @@ export function checkAcks(
   const beyond = steps > 0 && maxDeliver !== 'unlimited' && compare(steps, maxDeliver) > 0;
   problems.when(beyond, 'backoffLongerThanDeliveries', ['maxDeliver', 'backoff'], { steps });
   const lacksSpare =
-    maxDeliver === 'unlimited' ? !hasFix(version, [10, 14]) : maxDeliver === steps && !hasFix(version, [10, 23]);
+    maxDeliver === 'unlimited'
+      ? isKnownToHave(version, 'backoffNeedsLimit')
+      : maxDeliver === steps && isKnownToHave(version, 'backoffNeedsSpare');
   problems.when(steps > 0 && lacksSpare, 'backoffNeedsMoreDeliveries', ['maxDeliver', 'backoff'], { least: steps + 1 });
   const overruled = steps > 0 && given.ackWait !== 0 && given.ackWait !== backoff[0];
   problems.when(overruled, 'ackWaitOverruled', ['ackWait', 'backoff']);
@@ -85,7 +87,7 @@ export function checkWorkQueue(
   if (edited === null) checkNewOfQueue(config, problems);
   const own = filtersOf(config);
   if (edited !== null && deepEqual(own, filtersOf(edited))) return;
-  const isEnforced = edited === null || hasFix(context.version, [14, 11], [15, 4]);
+  const isEnforced = edited === null || !isKnownToHave(context.version, 'queueEditUnchecked');
   for (const { name, config: other } of context.consumers) {
     if (name === nameOfConsumer(config) || other.direct || other.sourcing) continue;
     if (config.filterSubject === '' && config.filterSubjects.length === 0 && isEnforced) {

@@ -1,6 +1,6 @@
 import { compare } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
-import { codeOfUnknownField, supportsRelease, unsupportedFields } from '#domain/config/schema/release.ts';
+import { codeOfUnknownField, unsupportedFields } from '#domain/config/schema/release.ts';
 import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
 import {
   isAssetName,
@@ -10,6 +10,7 @@ import {
   maxNameBytes,
   utf8Bytes,
 } from '#domain/base/subjects.ts';
+import { isKnownToLack } from '#domain/base/version.ts';
 import { exceeds, isLimit, limitsFor } from '#domain/config/stream/context.ts';
 import type { ConsumerContext } from './context.ts';
 import { effectiveConsumer } from './effective.ts';
@@ -43,7 +44,7 @@ export function checkIdentity(
   const reserved = entries.map(([key]) => key).filter(isServerMetadata);
   problems.when(reserved.length > 0, 'metadataReserved', 'metadata', { keys: reserved });
   checkRanges(config, problems);
-  if (!supportsRelease(context.version, '2.12')) checkNegative(config, problems);
+  if (isKnownToLack(context.version, 'negativesHandled')) checkNegative(config, problems);
   for (const { path, since } of unsupportedFields(consumerFields, config, context.version))
     if (isConsumerPath(path)) problems.add('notSupported', path, { since }, codeOfUnknownField(context.version));
 }

@@ -1,6 +1,6 @@
 import { goDuration, millisecond } from '#domain/config/schema/duration.ts';
-import { hasFix, supportsRelease } from '#domain/config/schema/release.ts';
 import { isLiteral, isReservedSubject, isSubject, isSubset, subjectsOverlap } from '#domain/base/subjects.ts';
+import { isKnownToHave, isKnownToLack } from '#domain/base/version.ts';
 import { exceeds, limitsFor } from '#domain/config/stream/context.ts';
 import type { ConsumerContext } from './context.ts';
 import { isPush, type ConsumerConfig, type ConsumerPath } from './fields.ts';
@@ -32,7 +32,7 @@ function checkPush(
   const { deliverSubject: to, heartbeat } = config;
   if (!isLiteral(to)) problems.add('deliverToWildcard', 'deliverSubject', { subject: to });
   else if (!isSubject(to)) problems.add('deliverSubjectInvalid', 'deliverSubject', { subject: to });
-  else if (isReservedSubject(to) && hasFix(version, [14, 10], [15, 3]))
+  else if (isReservedSubject(to) && !isKnownToHave(version, 'deliversToReserved'))
     problems.add('deliverSubjectReserved', 'deliverSubject', { subject: to });
   const taken = stream.subjects.find((subject) => isSubset(to, subject));
   if (taken !== undefined) problems.add('deliverInCircle', 'deliverSubject', { subject: to, other: taken });
@@ -118,7 +118,7 @@ export function checkFilters(
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L884
  */
 function isSubsetEitherWay({ version }: ConsumerContext): (a: string, b: string) => boolean {
-  const strict = !supportsRelease(version, '2.12.5');
+  const strict = isKnownToLack(version, 'overlappingFilters');
   return strict ? subjectsOverlap : (a, b) => isSubset(a, b) || isSubset(b, a);
 }
 
@@ -132,9 +132,8 @@ function checkWithinStream(
   const { subjects, mirror, sources, subjectTransform } = context.stream;
   if (mirror !== null || sources.length > 0 || subjectTransform !== null) return;
   if (subjects.some((one) => subjectsOverlap(one, subject))) return;
-  problems.add(supportsRelease(context.version, '2.10') ? 'filterMatchesNothing' : 'filterOutsideStream', path, {
-    subject,
-  });
+  const isRejected = isKnownToLack(context.version, 'filterOutsideStream');
+  problems.add(isRejected ? 'filterOutsideStream' : 'filterMatchesNothing', path, { subject });
 }
 
 function checkStart(config: ConsumerConfig, problems: ConsumerProblemCollector): void {

@@ -1,7 +1,6 @@
 import { deepEqual } from '#domain/base/equality.ts';
-import { mayHaveFault, type Version } from '#domain/base/version.ts';
+import { anyHas } from '#domain/base/version.ts';
 import { canonicalTime } from '#domain/config/schema/canonical-time.ts';
-import { hasFix } from '#domain/config/schema/release.ts';
 import type { ConsumerContext } from './context.ts';
 import { effectiveConsumer } from './effective.ts';
 import { filtersOf, isPush, type ConsumerConfig } from './fields.ts';
@@ -45,12 +44,7 @@ export function checkEdit(config: ConsumerConfig, context: ConsumerContext, prob
   problems.when(isRefiltered && followersForgetFilters(context), 'filterChangeLosesMessages', filterField);
 }
 
-/**
- * From 2.10.15 until these fixes, a consumer's followers drop its old filters and do not take up the new ones. Their
- * replicas of an interest stream then discard the consumer's new messages, although the publisher gets an ack.
- * https://github.com/nats-io/nats-server/blob/v2.10.27/server/stream.go#L5422
- */
+/** Their replicas of an interest stream then discard the consumer's new messages, although the publisher gets an ack. */
 function followersForgetFilters({ stream, versions }: ConsumerContext): boolean {
-  const isFaulty = (version: Version) => hasFix(version, [10, 15]) && !hasFix(version, [11, 12], [12, 4]);
-  return mayHaveFault(versions, isFaulty) && stream.retention === 'interest' && stream.replicas > 1;
+  return anyHas(versions, 'filtersForgotten') && stream.retention === 'interest' && stream.replicas > 1;
 }

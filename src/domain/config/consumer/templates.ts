@@ -1,5 +1,5 @@
+import type { SinceRelease } from '#domain/base/version.ts';
 import { durationNs, minute, second } from '#domain/config/schema/duration.ts';
-import type { SinceRelease } from '#domain/config/schema/field.ts';
 import { consumerConfig, type ConsumerConfig } from './fields.ts';
 
 /** Proven settings for one use case, as an editable starting point. */

@@ -1,6 +1,5 @@
-import type { Version } from '#domain/base/version.ts';
+import { supportsRelease, type Version } from '#domain/base/version.ts';
 import type { ConfigFields, ConfigOf, EditRestriction, Field } from '#domain/config/schema/field.ts';
-import { supportsRelease } from '#domain/config/schema/release.ts';
 
 /**
  * Why a field of an existing asset cannot be changed at all; `null` if some change is possible. Shown before any input;

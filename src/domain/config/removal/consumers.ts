@@ -1,6 +1,6 @@
 /** What a change to a consumer removes from a stream with Interest or Work Queue retention. */
 import { add, compare, max, min, subtract, type Count } from '#domain/base/count.ts';
-import { mayHaveFault, type ServerVersions } from '#domain/base/version.ts';
+import { anyHas, type ServerVersions } from '#domain/base/version.ts';
 import { filtersOf, nameOfConsumer, type ConsumerConfig } from '#domain/config/consumer/fields.ts';
 import type { StreamSourceConfig } from '#domain/config/stream/source-fields.ts';
 import {
@@ -76,18 +76,13 @@ export interface Sourcing {
   readonly versions: ServerVersions;
 }
 
-/** On 2.11 and 2.12, the replica of an interest stream that a mirror or source reads can drop what consumers need. */
-export function sourcingMayDrop(versions: ServerVersions): boolean {
-  return mayHaveFault(versions, ({ major, minor }) => major === 2 && [11, 12].includes(minor));
-}
-
 /** A mirror or a source acknowledges what it copies. Under Interest retention the stream's consumers still keep theirs. */
 export function bySourcing(
   { messages, consumerCount }: StoredMessages,
   { source, versions }: Sourcing,
   isQueue: boolean,
 ): CountBounds {
-  return isQueue || sourcingMayDrop(versions) || consumerCount === 0 || source.consumer !== null
+  return isQueue || anyHas(versions, 'sourcingDrops') || consumerCount === 0 || source.consumer !== null
     ? upTo(messages)
     : none;
 }

@@ -1,9 +1,8 @@
 /** What a stream's limits remove when they are changed. */
 import { approximate, compare, max, min, subtract, type Count, type Limit } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { mayHaveFault, type ServerVersions } from '#domain/base/version.ts';
+import { anyHas, type ServerVersions } from '#domain/base/version.ts';
 import { millisecond } from '#domain/config/schema/duration.ts';
-import { hasFix } from '#domain/config/schema/release.ts';
 import type { StreamEdit } from '#domain/config/stream/diff.ts';
 import type { StreamConfig, StreamField } from '#domain/config/stream/fields.ts';
 import {
@@ -80,7 +79,7 @@ function perSubjectCause({ before, after, versions }: StreamEdit) {
  * `max_bytes`, and whether a first limit per subject applies before the next restart.
  */
 function isSettled(versions: ServerVersions): boolean {
-  return !mayHaveFault(versions, (version) => !hasFix(version, [14, 10], [15, 3]));
+  return !anyHas(versions, 'limitsUnsettled');
 }
 
 function unsure(count: Cause['count']): Cause['count'] {

@@ -1,8 +1,6 @@
 import type { Count, Limit } from '#domain/base/count.ts';
 import type { DurationNs } from '#domain/base/time.ts';
-
-/** The nats-server release that first supports a field or one of its values. */
-export type SinceRelease = '2.9' | '2.10' | '2.11' | '2.12' | '2.12.5' | '2.14' | '2.15';
+import type { SinceRelease } from '#domain/base/version.ts';
 
 /**
  * A field's type and wire name. `default` is what the server assumes when the field is omitted: empty for lists, absent

@@ -2,11 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { anyConfig } from '#testing/asset-config/any-config.ts';
 import { source } from '#testing/asset-config/sources.ts';
 import { test } from '#testing/property.ts';
-import { parseVersion } from '#domain/base/version.ts';
+import { parseVersion, supportsRelease, type SinceRelease } from '#domain/base/version.ts';
 import { streamConfig, streamFields } from '#domain/config/stream/fields.ts';
 import { defaults } from './config.ts';
-import type { SinceRelease } from './field.ts';
-import { codeOfUnknownField, hasFix, supportsRelease, unsupportedFields } from './release.ts';
+import { codeOfUnknownField, unsupportedFields } from './release.ts';
 
 const releases: readonly SinceRelease[] = ['2.9', '2.10', '2.11', '2.12', '2.14', '2.15'];
 
@@ -28,19 +27,6 @@ describe.each(releases.map((since, index) => ({ since, before: releases[index - 
     });
   },
 );
-
-it.each([
-  ['2.12.15', false],
-  ['2.14.9', false],
-  ['2.14.10', true],
-  ['2.15.2', false],
-  ['2.15.3', true],
-  ['2.16.0', true],
-  ['3.0.0', true],
-  ['unreadable', true],
-])('a fix from 2.14.10 and 2.15.3 is in %s: %s', (version, expected) => {
-  expect(hasFix(parseVersion(version), [14, 10], [15, 3])).toBe(expected);
-});
 
 it.each([
   ['2.11.9', null],

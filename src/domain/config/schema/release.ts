@@ -1,46 +1,10 @@
 import { isRecord } from '#lib/is-record.ts';
 import { deepEqual } from '#domain/base/equality.ts';
-import { compareVersions, type Version } from '#domain/base/version.ts';
-import type { Shapes, SinceRelease } from './field.ts';
+import { isKnownToLack, supportsRelease, type SinceRelease, type Version } from '#domain/base/version.ts';
+import type { Shapes } from './field.ts';
 
-const releases: Readonly<Record<SinceRelease, Version>> = {
-  '2.9': release(9),
-  '2.10': release(10),
-  '2.11': release(11),
-  '2.12': release(12),
-  '2.12.5': release(12, 5),
-  '2.14': release(14),
-  '2.15': release(15),
-};
-
-function release(minor: number, patch = 0): Version {
-  return { major: 2, minor, patch, pre: '' };
-}
-
-/** An unknown version (`null`) counts as the newest, which leaves the decision to the server. */
-export function supportsRelease(version: Version | null, since: SinceRelease): boolean {
-  return version === null || compareVersions({ ...version, pre: '' }, releases[since]) >= 0;
-}
-
-/**
- * Like {@link supportsRelease}, for a fix shipped in several release lines, each given as `[minor, patch]`. Lines
- * between and below them lack it.
- */
-export function hasFix(
-  version: Version | null,
-  ...fixes: readonly (readonly [minor: number, patch: number])[]
-): boolean {
-  if (version === null || version.major > 2) return true;
-  const own = fixes.find(([minor]) => minor === version.minor);
-  return own === undefined ? fixes.every(([minor]) => minor < version.minor) : version.patch >= own[1];
-}
-
-/**
- * Servers reject unknown fields from 2.12 on; older ones drop them silently.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L1214
- */
 export function codeOfUnknownField(version: Version | null): number | null {
-  return supportsRelease(version, '2.12') ? 10025 : null;
+  return isKnownToLack(version, 'unknownFieldsRejected') ? null : 10025;
 }
 
 /** A field or enum value that is set but newer than the servers. */

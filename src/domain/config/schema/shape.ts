@@ -1,5 +1,6 @@
 import type { Limit } from '#domain/base/count.ts';
-import type { PartName, Shapes, SinceRelease } from './field.ts';
+import type { SinceRelease } from '#domain/base/version.ts';
+import type { PartName, Shapes } from './field.ts';
 
 /* Helpers for one-line catalogue entries. `wire` is the field's name in the server's JSON. */
 

@@ -1,5 +1,4 @@
-import type { Version } from '#domain/base/version.ts';
-import { supportsRelease } from './release.ts';
+import { isKnownToLack, type Version } from '#domain/base/version.ts';
 
 /*
  * Validates subject transforms as nats-server does (2.15: `subject_transform.go`, `ValidateMapping`,
@@ -38,7 +37,7 @@ const functions: Readonly<Record<string, { readonly arguments: number; readonly 
 };
 
 /** Rejected in mappings before 2.15, although the transform itself supports them. */
-const mappingFunctionsSince215 = new Set(['left', 'right']);
+const newerFunctions = new Set(['left', 'right']);
 
 /**
  * Validates the mapping of a stream, mirror or source; `null` if valid. An empty destination leaves subjects unchanged.
@@ -48,10 +47,7 @@ export function mappingFault(source: string, destination: string, version: Versi
   if (destination === '') return null;
   for (const token of destination.split('.')) {
     const name = isCall(token) ? nameOf(token) : undefined;
-    if (
-      name === null ||
-      (name !== undefined && mappingFunctionsSince215.has(name) && !supportsRelease(version, '2.15'))
-    )
+    if (name === null || (name !== undefined && newerFunctions.has(name) && isKnownToLack(version, 'leftAndRight')))
       return { kind: 'unknownFunction', token };
     if (name === undefined && /[\t\n\f\r ]/.test(token)) return { kind: 'badDestination', token };
   }

@@ -1,6 +1,5 @@
-import type { ServerVersions, Version } from '#domain/base/version.ts';
+import { supportsRelease, type ServerVersions, type Version } from '#domain/base/version.ts';
 import { changesBetween, type ChangeMark, type FieldChange } from '#domain/config/schema/diff.ts';
-import { supportsRelease } from '#domain/config/schema/release.ts';
 import { streamFields, type StreamConfig, type StreamField } from './fields.ts';
 
 export type StreamChange = FieldChange<typeof streamFields, StreamField>;

@@ -1,9 +1,8 @@
 import { compare, type Limit } from '#domain/base/count.ts';
 import type { DurationNs } from '#domain/base/time.ts';
-import type { Version } from '#domain/base/version.ts';
+import { isKnownToLack, type Version } from '#domain/base/version.ts';
 import type { ServerLimits } from '#domain/replies/jsz.ts';
 import { minute } from '#domain/config/schema/duration.ts';
-import { supportsRelease } from '#domain/config/schema/release.ts';
 import { cappedBy, serverLimits, streamFinder, type StreamContext } from './context.ts';
 import type { StreamConfig } from './fields.ts';
 
@@ -79,7 +78,7 @@ function duplicateWindow(
   { version, serverLimits }: EffectiveContext,
 ): DurationNs {
   if (duplicateWindow !== 0 || mirror !== null) return duplicateWindow;
-  if (sources.length > 0 && supportsRelease(version, '2.14')) return 0;
+  if (sources.length > 0 && !isKnownToLack(version, 'sourcesWithoutWindow')) return 0;
   const maxWindow = cappedBy(2 * minute, serverLimits?.duplicateWindow ?? 0);
   return maxAge !== 0 && compare(maxAge, maxWindow) < 0 ? maxAge : maxWindow;
 }

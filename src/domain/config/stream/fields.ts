@@ -1,13 +1,7 @@
+import type { SinceRelease } from '#domain/base/version.ts';
 import { defaults } from '#domain/config/schema/config.ts';
 import { minute } from '#domain/config/schema/duration.ts';
-import type {
-  ConfigFields,
-  ConfigOf,
-  EditRestriction,
-  EditRule,
-  PathIn,
-  SinceRelease,
-} from '#domain/config/schema/field.ts';
+import type { ConfigFields, ConfigOf, EditRestriction, EditRule, PathIn } from '#domain/config/schema/field.ts';
 import {
   byteLimit,
   choice,

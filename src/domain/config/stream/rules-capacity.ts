@@ -1,8 +1,8 @@
 import { add, compare, subtract, type Count, type Limit } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
+import { isKnownToHave, isKnownToLack } from '#domain/base/version.ts';
 import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
-import { hasFix, supportsRelease } from '#domain/config/schema/release.ts';
 import {
   limitsFor,
   type AccountLimits,
@@ -23,7 +23,7 @@ export function checkCapacity(config: StreamConfig, context: StreamContext, prob
   const { room, limits, edited, version } = context;
   // Older servers take the ! for a part of the tag, and find no server that has it.
   const excluded = config.placement?.tags.find((tag) => tag.startsWith('!'));
-  if (excluded !== undefined && !supportsRelease(version, '2.12') && replicasToPlace(config, edited) !== null)
+  if (excluded !== undefined && isKnownToLack(version, 'tagExclusion') && replicasToPlace(config, edited) !== null)
     problems.add('tagExclusionNotSupported', 'placement.tags', { tag: excluded });
   if (room !== null) {
     checkPlacement(config, room, edited, problems);
@@ -163,11 +163,11 @@ function checkStreamBytes(config: StreamConfig, own: AccountLimits, problems: St
 
 /** How often a stream's size counts against its account when `sent` is created or updated. */
 export function replicaCounter(sent: StreamConfig, limits: Limits, { version }: Pick<StreamContext, 'version'>) {
-  const countsEveryReplica = !hasFix(version, [10, 8]) || hasFix(version, [12, 9], [14, 1]);
+  const countsEveryReplica = !isKnownToHave(version, 'ownReplicasUncounted');
+  const miscountsOthers = isKnownToHave(version, 'otherReplicasMiscounted');
   return (stream: StreamConfig): number => {
     if (limits.kind === 'tiered' || (stream === sent && !countsEveryReplica)) return 1;
-    // Before this fix, every other stream is taken to have the replicas of the one that is sent.
-    const { replicas } = countsEveryReplica || hasFix(version, [11, 15], [12, 5]) ? stream : sent;
+    const { replicas } = miscountsOthers ? sent : stream;
     return Math.max(1, Number(replicas));
   };
 }

@@ -1,7 +1,7 @@
 import { compare, type Limit } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
 import type { DurationNs } from '#domain/base/time.ts';
-import { supportsRelease } from '#domain/config/schema/release.ts';
+import { isKnownToLack } from '#domain/base/version.ts';
 import type { EditedStream, StreamContext } from './context.ts';
 import type { StreamConfig, StreamField } from './fields.ts';
 import type { StreamProblemCollector } from './problem-collector.ts';
@@ -20,11 +20,11 @@ export function checkEdit(config: StreamConfig, context: StreamContext, problems
   for (const [field, rule] of onlyOn) problems.when(before[field] && !config[field], rule, field);
   problems.when(config.allowMsgCounter !== before.allowMsgCounter, 'counterChanged', 'allowMsgCounter');
   problems.when(config.persistMode !== before.persistMode, 'persistModeChanged', 'persistMode');
-  const promoted = config.mirror === null && supportsRelease(version, '2.12');
+  const promoted = config.mirror === null && !isKnownToLack(version, 'mirrorPromotion');
   problems.when(!promoted && !deepEqual(config.mirror, before.mirror), 'mirrorChanged', 'mirror');
-  const consumers = !supportsRelease(version, '2.12.5') && config.maxConsumers !== before.maxConsumers;
+  const consumers = isKnownToLack(version, 'maxConsumersEdit') && config.maxConsumers !== before.maxConsumers;
   problems.when(consumers, 'maxConsumersChanged', 'maxConsumers');
-  const republished = !supportsRelease(version, '2.10') && !deepEqual(config.republish, before.republish);
+  const republished = isKnownToLack(version, 'republishEdit') && !deepEqual(config.republish, before.republish);
   problems.when(republished, 'republishChanged', 'republish');
   problems.when(config.firstSeq > before.firstSeq, 'firstSeqRaised', 'firstSeq');
   const moves = config.placement !== null && !deepEqual(config.placement, before.placement);
@@ -50,7 +50,7 @@ function checkRetention(
   const parameters = { before: before.retention };
   if (config.retention === 'workqueue' || before.retention === 'workqueue')
     problems.add('workQueueChanged', 'retention', parameters);
-  else problems.when(!supportsRelease(context.version, '2.10'), 'retentionChanged', 'retention', parameters);
+  else problems.when(isKnownToLack(context.version, 'retentionEdit'), 'retentionChanged', 'retention', parameters);
 }
 
 /**

@@ -1,5 +1,4 @@
 import { compare } from '#domain/base/count.ts';
-import { hasFix, supportsRelease } from '#domain/config/schema/release.ts';
 import {
   isAssetName,
   isLiteral,
@@ -8,6 +7,7 @@ import {
   isSubset,
   subjectsOverlap,
 } from '#domain/base/subjects.ts';
+import { isKnownToHave, isKnownToLack } from '#domain/base/version.ts';
 import { mappingFault } from '#domain/config/schema/transform.ts';
 import { streamFinder, type StreamContext } from './context.ts';
 import type { StreamConfig } from './fields.ts';
@@ -74,7 +74,7 @@ function checkSource(
     ]);
   if (filter !== '' && !isSubject(filter)) {
     // Newer meta leaders reject a source's filter themselves, with a code of their own.
-    const code = !isMirror && hasFix(context.version, [14, 11], [15, 4]) ? 10145 : undefined;
+    const code = !isMirror && !isKnownToHave(context.version, 'sourceFilterUnchecked') ? 10145 : undefined;
     problems.add('filterInvalid', `${path}.filterSubject`, { subject: filter }, code);
   }
   checkRange(source.optStartSeq, uint64, `${path}.optStartSeq`, problems);
@@ -92,7 +92,7 @@ function checkTransforms(
   problems: StreamProblemCollector,
 ): void {
   const isMirror = path === 'mirror';
-  const needsSource = !supportsRelease(version, '2.11') && (isMirror || external === null);
+  const needsSource = isKnownToLack(version, 'emptyTransformSource') && (isMirror || external === null);
   for (const [index, { source, destination }] of all.entries()) {
     const at = `${path}.subjectTransforms.${index}` as const;
     if (source !== '' && !isSubject(source))

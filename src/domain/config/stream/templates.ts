@@ -1,6 +1,6 @@
+import type { SinceRelease } from '#domain/base/version.ts';
 import { defaults } from '#domain/config/schema/config.ts';
 import { day, durationNs } from '#domain/config/schema/duration.ts';
-import type { SinceRelease } from '#domain/config/schema/field.ts';
 import { streamConfig, type StreamConfig } from './fields.ts';
 import { sourceFields } from './source-fields.ts';
 

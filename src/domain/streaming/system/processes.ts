@@ -1,4 +1,5 @@
 import type { LocalMs } from '#domain/base/time.ts';
+import { isKnownToLack } from '#domain/base/version.ts';
 import { clusterIdIn } from './connection-name.ts';
 import { discoverPrefixIn } from './discover-prefix.ts';
 import type { ProcessFacts, StreamingProcess } from './facts.ts';
@@ -39,8 +40,7 @@ export function processesOf({ server, connections }: ListenerReport): readonly S
   for (const own of inGroups) found.push({ clusterId: clusterIdIn(own.name, 'ft') ?? '', serving: null, own });
   return found.map(({ clusterId, serving, own }) => {
     const isLocal = own.ip === server.host || own.ip === '::1' || own.ip.startsWith('127.');
-    // The last release of NATS Streaming embeds 2.9.
-    const isEmbedded = found.length === 1 && isLocal && /^2\.\d\./.test(server.version);
+    const isEmbedded = found.length === 1 && isLocal && isKnownToLack(server.version, 'neverEmbedded');
     const patterns = serving === null ? [] : subjectTails(serving, '_STAN.pub.');
     return {
       key: `${server.id} ${String(own.cid)}`,

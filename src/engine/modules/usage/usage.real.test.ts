@@ -9,9 +9,8 @@ import { waitFor } from '#scripts/cluster/wait.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { accountId } from '#domain/base/ids.ts';
-import { parseVersion } from '#domain/base/version.ts';
+import { hasFault } from '#domain/base/version.ts';
 import { allOpenConnections, isSlow, type ClientQuery } from '#domain/cluster/model/client-list.ts';
-import { hasFix } from '#domain/config/schema/release.ts';
 import { startTestPage, type TestPage } from '#testing/engine/test-page.ts';
 import { readAccounts, readClients } from '#testing/engine/usage.ts';
 
@@ -120,7 +119,7 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
       return consumers === 1 && (infoAt !== null) === hasApi && account?.traffic?.connections === 1 ? account : null;
     };
     const orders = await waitFor(read, { what: 'the account' });
-    const countedReplicas = hasFix(parseVersion(cluster.version), [14, 11], [15, 4]) ? 3 : 1;
+    const countedReplicas = hasFault(cluster.version, 'reservedOnce') ? 1 : 3;
     expect(orders.maxConnections).toBeNull();
     expect(orders.jetStream?.quotas).toMatchObject([
       {

@@ -1,6 +1,5 @@
 import { allServersSupport } from '#domain/actions/commands/action.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
-import { preferredSince } from '#domain/actions/preconditions/min-versions.ts';
 import type { ServerName, StreamKey } from '#domain/base/ids.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
 import type { Asker } from '#engine/modules/actions/module.ts';
@@ -9,7 +8,7 @@ import { Sequence } from '#engine/modules/steps/sequence.ts';
 /** Each is an ordinary action, with its checks and its audit entry. */
 export function stepDownsOf(context: ModuleContext, asker: Asker, stream: StreamKey) {
   return async (from: ServerName, to: ServerName): Promise<RefusalReason | null> => {
-    const preferred = allServersSupport(context.model(), preferredSince) ? to : null;
+    const preferred = allServersSupport(context.model(), 'preferredLeader') ? to : null;
     const steps = [{ command: { kind: 'streamStepDown', stream, preferred }, from } as const];
     const sequence = new Sequence(context, asker, steps);
     await sequence.run(steps);

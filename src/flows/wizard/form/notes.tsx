@@ -1,5 +1,5 @@
+import { supportsRelease } from '#domain/base/version.ts';
 import type { Shape } from '#domain/config/schema/field.ts';
-import { supportsRelease } from '#domain/config/schema/release.ts';
 import { joinSentences } from '#text/locale.ts';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { useFormFrame } from './frame.tsx';

@@ -1,8 +1,7 @@
 import { backupCommands } from '#domain/backups/commands.ts';
 import type { PeerTarget } from '#domain/actions/commands/command.ts';
-import { emptyVoteIgnoredSince, preferredSince, rescueSince } from '#domain/actions/preconditions/min-versions.ts';
 import { peerId, streamPlace, type DomainName, type StreamKey } from '#domain/base/ids.ts';
-import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { hasFeature, isKnownToHave } from '#domain/base/version.ts';
 import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
 import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
 import {
@@ -25,8 +24,8 @@ export const repairGuides: Guides<FindingCode> = {
   metaNoQuorum(finding) {
     const missing = namedServers(finding, 'servers');
     // A server of unknown version is not sent down the path that could elect an empty leader.
-    const countsEmptyVotes = finding.values['version'] !== '' && !runs(finding, emptyVoteIgnoredSince);
-    const canRescue = runs(finding, rescueSince);
+    const countsEmptyVotes = isKnownToHave(versionOf(finding), 'emptyVotes');
+    const canRescue = hasFeature(versionOf(finding), 'metaRescue');
     const rescue = repair({ kind: 'metaRescue', domain: domainOf(finding), checks: [] });
     return [
       [...host('status', missing), ...screens('topology')],
@@ -71,7 +70,7 @@ export const repairGuides: Guides<FindingCode> = {
     const streams = firstStream(finding);
     const [fullest = null] = namedServers(finding, 'fullest');
     const isLeader = fullest === finding.values['leader'];
-    const canChoose = runs(finding, preferredSince);
+    const canChoose = hasFeature(versionOf(finding), 'preferredLeader');
     const elect = streams.flatMap((stream) =>
       repair({ kind: 'streamStepDown', stream, preferred: canChoose ? fullest : null }),
     );
@@ -130,8 +129,8 @@ export const repairGuides: Guides<FindingCode> = {
   ],
 };
 
-function runs({ values: { version } }: Finding, since: Version): boolean {
-  return typeof version === 'string' && isAtLeast(version, since);
+function versionOf({ values: { version } }: Finding): string | null {
+  return typeof version === 'string' ? version : null;
 }
 
 function firstStream(finding: Finding): readonly StreamKey[] {

@@ -1,14 +1,8 @@
 import { localMs } from '#domain/base/time.ts';
-import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
 import { serversRule } from '#domain/cluster/diagnosis/servers/servers-rule.ts';
 import { expirySeverity } from './jwt-expiry.ts';
-
-/**
- * From this version, a server refuses the users of an expired operator, and does not start if any operator has expired.
- * https://github.com/nats-io/nats-server/blob/v2.15.4/server/jwt.go#L342
- */
-const enforcedSince: Version = { major: 2, minor: 15, patch: 4, pre: '' };
 
 /** An operator JWT that a server has loaded expires soon. Where that locks everyone out, it is a P1 beforehand. */
 export function operatorJwtExpiry(): FindingRule {
@@ -21,7 +15,7 @@ export function operatorJwtExpiry(): FindingRule {
     if (severity === null) return 'good';
     return {
       code: left > 0 ? 'operatorJwtExpiring' : 'operatorJwtExpired',
-      severity: severity === 'P2' && isAtLeast(server.version, enforcedSince) ? 'P1' : severity,
+      severity: severity === 'P2' && hasFeature(server.version, 'operatorExpiry') ? 'P1' : severity,
       weight: -left,
       values: { operator: first.name, expires: { time: localMs(first.expires) } },
       raiseAfter: 1,

@@ -1,6 +1,6 @@
 import { approximate } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { isAtLeast, type Version } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import { thresholdFor } from '#domain/session/installation/thresholds.ts';
 import type { TopologyLink } from '#domain/cluster/topology/topology-model.ts';
 import {
@@ -14,8 +14,6 @@ import type { RuleInput } from '#domain/cluster/diagnosis/rule-input.ts';
 import { routeBrokenId, serverDownId } from '#domain/cluster/diagnosis/subjects.ts';
 import { clustersOf, endsOf, linkName, maxLinkGap, serverSubjects } from './link-ends.ts';
 
-/** Before this version, the round-trip time of a busy route is measured only once an hour. */
-const regularPings: Version = { major: 2, minor: 10, patch: 0, pre: '' };
 /** Three polls of the links (ms). */
 const lastingCongestion: DurationMs = 100_000;
 
@@ -24,8 +22,7 @@ export const routeSlow: FindingRule = (input) => {
   const { model, thresholds } = input;
   const critical = thresholdFor(thresholds, 'route-rtt-critical');
   const isMeasured = (link: TopologyLink) =>
-    link.kind === 'route' &&
-    endsOf(link).every((end) => isAtLeast(model.servers.get(end)?.version ?? null, regularPings));
+    link.kind === 'route' && endsOf(link).every((end) => hasFeature(model.servers.get(end)?.version, 'regularPings'));
   return byCluster(input, 'routeSlow', {
     measure: (link) => (isMeasured(link) ? (link.rtt ?? 0) : 0),
     limit: ({ outlier }) => (outlier === null ? critical : thresholdFor(thresholds, 'route-rtt-warn')),

@@ -1,4 +1,4 @@
-import { compareVersions, parseVersion } from '#domain/base/version.ts';
+import { isOlderLine, newestOf, parseVersion } from '#domain/base/version.ts';
 import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
 import { clusterOf, serversRule } from './servers-rule.ts';
 
@@ -7,17 +7,12 @@ export function versionsDiffer(): FindingRule {
   return serversRule('versionsDiffer', ({ server, threshold }, input) => {
     const own = parseVersion(server.version ?? '');
     if (own === null) return 'unknown';
-    const [newest] = clusterOf(input, server)
-      .flatMap(({ name, version: text }) => {
-        const version = parseVersion(text ?? '');
-        return version === null ? [] : [{ name, text, version }];
-      })
-      .sort((a, b) => compareVersions(b.version, a.version));
-    if (newest === undefined || compareVersions(own, newest.version) >= 0) return 'good';
+    const newest = newestOf([server, ...clusterOf(input, server)]);
+    if (newest === undefined || newest.server === server) return 'good';
     return {
       code: 'versionsDiffer',
-      severity: own.major === newest.version.major && own.minor === newest.version.minor ? 'advice' : 'P3',
-      values: { version: server.version ?? '', other: newest.name, newest: newest.text ?? '' },
+      severity: isOlderLine(own, newest.version) ? 'P3' : 'advice',
+      values: { version: server.version ?? '', other: newest.server.name, newest: newest.server.version ?? '' },
       holdFor: threshold('rollout-for'),
     };
   });

@@ -1,6 +1,6 @@
 import { approximate, subtract, type Count } from '#domain/base/count.ts';
 import type { LocalMs, ServerMs } from '#domain/base/time.ts';
-import { isAtLeast } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import type { SourceFacts } from '#domain/replies/jsz.ts';
 import { idOf } from '#domain/cluster/balance/copies/copy-ledger.ts';
 import { clearlyLater } from '#domain/cluster/facts/stamp.ts';
@@ -71,11 +71,10 @@ function recreated(link: UpstreamLink, position: Count, last: Count): Verdict {
   return { code: 'upstreamRecreated', severity: 'P1', values, holdFor: confirmed };
 }
 
-/** From 2.15 on, a source notices that its upstream is another stream, and reads it from the start. */
 function restartsSources({ model, row }: Reader): boolean {
   const { leadership } = row.group;
   const version = leadership.kind === 'led' ? model.servers.get(leadership.by)?.version : null;
-  return isAtLeast(version ?? null, { major: 2, minor: 15, patch: 0, pre: '' });
+  return hasFeature(version, 'sourceRestart');
 }
 
 function positionOf({ row, stamp }: Reader, { lag }: SourceFacts, upstream: StreamModel): Position {
