@@ -102,7 +102,7 @@ function factsOf(deps: PipelineDeps, { account, domain }: ApiAddress): DomainFac
   const connected = servers.every(({ isByLeaders }) => isByLeaders) ? deps.senders.own(account)?.server : null;
   return {
     version: connected ? parseVersion(connected.version) : lowestVersion(servers),
-    versions: connected ? [parseVersion(connected.version)] : versionsIn(deps.model()?.servers.values() ?? [], domain),
+    versions: versionsIn(deps.model()?.servers.values() ?? [], domain),
     free: free.length === servers.length ? free : [],
   };
 }

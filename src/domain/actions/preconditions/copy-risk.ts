@@ -110,9 +110,8 @@ export class CopyRisks {
 
   constructor(servers: Iterable<ServerModel>, accounts: Iterable<Pick<AccountModel, 'id' | 'access'>>) {
     for (const { id, access } of accounts) if (access === 'prefix' || access === 'connection') this.#editable.add(id);
-    for (const { domain, version, jetstream, isByLeaders } of servers)
-      if (jetstream !== false && !isByLeaders)
-        this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(version));
+    for (const { domain, version, jetstream } of servers)
+      if (jetstream !== false) this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(version));
   }
 
   /** The risk that remains after any detour. */

@@ -205,6 +205,14 @@ describe('servers of several versions', () => {
     expect(thinningCauses(model, shared, { kept: 1, size: 3 })).toEqual(['newReplica', 'earlyWrite', 'restart']);
   });
 
+  it('include one that an ordinary user knows only from the leaders', () => {
+    const model = withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: null, isByLeaders: true });
+    expect([scale(model, 3), edit(model, { description: '"Orders"' })]).toEqual([
+      'crashDuringScaling',
+      'crashAfterUpdate',
+    ]);
+  });
+
   it.each([{ domain: domainName('edge') }, { jetstream: false }])('do not include one with %j', (elsewhere) => {
     expect(move(withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: '2.10.7', ...elsewhere }))).toBe('safe');
   });
