@@ -70,7 +70,7 @@ export const faults = {
     { from: '2.9.0', fixed: '2.14.11' },
     { from: '2.15.0', fixed: '2.15.4' },
   ],
-  /** It depends on the patch whether and when a lower limit of a stream removes messages. */
+  /** It depends on the patch whether a lower limit applies under the discard policy New, and when one per subject does. */
   limitsUnsettled: [{ fixed: '2.14.10' }, { from: '2.15.0', fixed: '2.15.3' }],
 
   // Losses that need no change

@@ -90,10 +90,7 @@ export function placeOfContents(message: TrackedMessage): { readonly stream: Str
   return kept === null ? { stream, seq: sequence } : { stream: keepStreamOf(stream), seq: kept };
 }
 
-/**
- * Whether the servers remove this stream's messages soon after they reach `max_deliver`. Replicated interest streams do
- * so in every version, and replicated work queues before 2.12.5.
- */
+/** Whether the servers remove this stream's messages soon after they reach `max_deliver`. */
 export function losesFailedMessages({ config, replicas }: StreamModel, servers: ClusterModel['servers']): boolean {
   if (config === null || config.replicas < 2 || config.retention === 'limits') return false;
   const isFaulty = ({ server }: StreamModel['replicas'][number]) =>

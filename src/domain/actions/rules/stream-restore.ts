@@ -83,10 +83,7 @@ export function expiredIn({ config, state, holding }: StreamRestoreCommand, now:
   return asRemoval(between(isAll ? atMost : 1, atMost));
 }
 
-/**
- * A server deletes unassigned consumers once, 30 s after it has joined the meta group. From 2.15 on, a restore's
- * consumers exist from the first chunk but are assigned only after the last.
- */
+/** A server deletes unassigned consumers once, 30 s after it has joined the meta group. */
 function isAnyRecentlyStarted(
   { servers }: ClusterModel,
   { domain }: StreamRestoreCommand,

@@ -1,7 +1,7 @@
 /** What a stream's limits remove when they are changed. */
 import { approximate, compare, max, min, subtract, type Count, type Limit } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { anyHas, type ServerVersions } from '#domain/base/version.ts';
+import { anyHas } from '#domain/base/version.ts';
 import { millisecond } from '#domain/config/schema/duration.ts';
 import type { StreamEdit } from '#domain/config/stream/diff.ts';
 import type { StreamConfig, StreamField } from '#domain/config/stream/fields.ts';
@@ -64,22 +64,14 @@ function totalCause({ before, after, versions }: StreamEdit, field: 'maxMsgs' | 
     if (isLowered) return cause(field, true, count);
     return before.discard !== 'old' && isLimited(after[field]) && cause('discard', true, count);
   }
-  return isLowered && !isSettled(versions) && cause(field, true, unsure(count));
+  return isLowered && anyHas(versions, 'limitsUnsettled') && cause(field, true, unsure(count));
 }
 
 function perSubjectCause({ before, after, versions }: StreamEdit) {
   const [was, limit] = [before.maxMsgsPerSubject, after.maxMsgsPerSubject];
   const count = (stored: StoredMessages) => overPerSubject(stored, limit);
-  const isSure = isLimited(was) || isSettled(versions);
+  const isSure = isLimited(was) || !anyHas(versions, 'limitsUnsettled');
   return isTighter(was, limit) && cause('maxMsgsPerSubject', false, isSure ? count : unsure(count));
-}
-
-/**
- * On earlier servers, it depends on the patch whether a stream that discards new messages applies a lower `max_msgs` or
- * `max_bytes`, and whether a first limit per subject applies before the next restart.
- */
-function isSettled(versions: ServerVersions): boolean {
-  return !anyHas(versions, 'limitsUnsettled');
 }
 
 function unsure(count: Cause['count']): Cause['count'] {
