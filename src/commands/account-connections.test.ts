@@ -57,7 +57,7 @@ function ownTransport(of = 'APP', allow: readonly string[] | null = null): Own {
       return reply.ok ? ok({ replies: [reply.value], damaged: [], ...times }) : reply;
     },
     request,
-    change: (subject) => {
+    sendChange: (subject) => {
       sent.push(subject);
       return Promise.resolve(replyOf({ success: true }));
     },

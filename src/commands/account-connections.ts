@@ -62,14 +62,14 @@ export class AccountConnections {
    * Sends a change once, over its designated connection. Returns the reply of the server that decided. `answers` is for
    * requests that several servers decide on.
    */
-  async change(
+  async sendChange(
     { over, subject: tokens, body }: ChangeRequest,
     replyMs: number,
     answers: Omit<ChangeOptions, 'deadlineMs'> = awaitLeaderReply,
   ) {
     const sender = this.#sender(over);
     if (sender === undefined) return err({ code: 'closed' } as const);
-    const answer = await sender.transport.change(subject(...tokens), body, { deadlineMs: replyMs, ...answers });
+    const answer = await sender.transport.sendChange(subject(...tokens), body, { deadlineMs: replyMs, ...answers });
     if (!answer.ok && answer.error.code === 'denied') sender.refused.add(tokens.join('.'));
     return answer;
   }

@@ -234,16 +234,16 @@ describe('a stream that is being converted', () => {
     ['another edit', edit({ max_msgs: 600, description: 'new' }), false],
     ['a higher limit', edit({ max_msgs: 600 }), true],
     ['the removal of a limit', edit({ max_msgs: -1 }), true],
-    ['its deletion', { kind: 'streamDelete', stream }, true],
+    ['its deletion', { kind: 'streamDelete', stream }, false],
   ])('allows %s (%#) only if the copy stays true', async (_, command, isAllowed) => {
     const converting = new Set([stream]);
     const session = await commandSession((deps) =>
-      createCommands({ ...deps, isConverting: (key) => converting.has(key) }),
+      createCommands({ ...deps, runOn: (key) => (converting.has(key) ? 'convert' : undefined) }),
     );
     session.stream.config = limited;
     const allowed = { kind: 'allowed' };
     expect((await session.plan(command)).permit).toEqual(
-      isAllowed ? allowed : { kind: 'refused', reason: 'converting' },
+      isAllowed ? allowed : { kind: 'refused', reason: 'heldByRun' },
     );
     converting.clear();
     expect((await session.plan(command)).permit).toEqual(allowed);

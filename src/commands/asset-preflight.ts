@@ -1,4 +1,3 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import {
   noPreflightResult,
   type AssetPreflight,
@@ -25,13 +24,15 @@ import { compareStreamConfig, type StreamEnvironment } from '#domain/config/stre
 import { serverLimits } from '#domain/config/stream/context.ts';
 import { existingStreams } from '#domain/config/stream/existing.ts';
 import { readStreamConfig } from '#domain/config/stream/wire.ts';
-import { consumerNamesPage } from '#wire/ops/consumer-info.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { isRefusal } from '#collect/jetstream/errors.ts';
+import { ok } from '#lib/result.ts';
 import { headOf, messageHeadReply, type SequencedMessageHead } from '#wire/ops/message-head.ts';
 import { matchingReply, streamInfoReply } from '#wire/ops/stream-info.ts';
-import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request.ts';
-import { requestConsumerInfo } from './account/consumer.ts';
+import { findConsumer } from './account/account.ts';
 import type { PipelineDeps } from './deps.ts';
 import { requestMessage } from './messages/request-message.ts';
+import { streamClient } from './stream-client.ts';
 
 /** Reads a stream, consumer or message and compares the requested change with it. No response yields `nothing`. */
 export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPreflight): Promise<PreflightResult> {
@@ -42,46 +43,51 @@ export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPref
       return compareWithConsumer(deps, preflight.consumer, preflight.config);
     case 'consumer':
       return runConsumerPreflight(deps, preflight);
-    case 'streamContent': {
-      const place = streamPlace(preflight.stream);
-      const content = await contentOf(deps, place, preflight.filter);
-      return content.ok ? { kind: 'streamContent', content: content.value } : goneOrNothing(deps, place, content.error);
-    }
-    case 'message': {
-      const place = streamPlace(preflight.stream);
-      const content = await contentOf(deps, place, null);
-      if (!content.ok) return goneOrNothing(deps, place, content.error);
-      const message = await requestMessageHead(deps, place, `{"seq":${String(preflight.sequence)}}`);
-      if (message.ok) return { kind: 'message', content: content.value, message: message.value };
-      return isRefusal(message.error, 'messageNotFound')
-        ? { kind: 'message', content: content.value, message: null }
-        : noPreflightResult;
-    }
+    case 'streamContent':
+    case 'message':
+      return runContentPreflight(deps, preflight);
   }
+}
+
+async function runContentPreflight(
+  deps: PipelineDeps,
+  preflight: Extract<AssetPreflight, { kind: 'streamContent' | 'message' }>,
+): Promise<PreflightResult> {
+  const place = streamPlace(preflight.stream);
+  const info = await streamClient(deps, place).find(streamInfoReply);
+  if (!info.ok) return noPreflightResult;
+  if (info.value === null) return { kind: 'streamGone' };
+  const { content } = info.value;
+  if (preflight.kind === 'message') {
+    const message = await requestMessageHead(deps, place, `{"seq":${String(preflight.sequence)}}`);
+    return message.ok ? { kind: 'message', content, message: message.value } : noPreflightResult;
+  }
+  if (preflight.filter === null) return { kind: 'streamContent', content };
+  const matching = await readMatching(deps, place, preflight.filter);
+  return matching.ok ? { kind: 'streamContent', content: { ...content, ...matching.value } } : noPreflightResult;
 }
 
 async function runConsumerPreflight(
   deps: PipelineDeps,
   { consumer, start }: Extract<AssetPreflight, { kind: 'consumer' }>,
 ): Promise<PreflightResult> {
-  const { stream, name } = consumerPlace(consumer);
-  const info = await requestConsumerInfo(deps, consumer);
-  if (!info.ok) return goneOrNothing(deps, streamPlace(stream), info.error, name);
+  const info = await findConsumer(deps, consumer);
+  // The meta leader has said so.
+  if (!info.ok) return isRefusal(info.error, 'streamNotFound') ? { kind: 'streamGone' } : noPreflightResult;
+  if (info.value === null) return { kind: 'consumerGone' };
   const { facts, config } = info.value;
   if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts, config };
   const since = JSON.stringify({ start_time: config.optStartTime, next_by_subj: '>' });
-  const first = await requestMessageHead(deps, streamPlace(stream), since);
-  if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return noPreflightResult;
-  return { kind: 'consumer', facts, config, first: first.ok ? first.value.sequence : null };
+  const first = await requestMessageHead(deps, streamPlace(consumerPlace(consumer).stream), since);
+  return first.ok ? { kind: 'consumer', facts, config, first: first.value?.sequence ?? null } : noPreflightResult;
 }
 
 async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: string): Promise<PreflightResult> {
   const place = streamPlace(key);
-  const info = await requestStreamInfo(deps, place, streamInfoReply);
+  const info = await streamClient(deps, place).peek(streamInfoReply);
   const model = deps.model();
   // A name that is invalid in a subject cannot belong to an existing stream. A validation rule reports it separately.
-  const isNew = !info.ok && (isRefusal(info.error, 'streamNotFound') || info.error.kind === 'unsendable');
-  if (model === null || (!info.ok && !isNew)) return noPreflightResult;
+  if (model === null || (!info.ok && info.error.kind !== 'unsendable')) return noPreflightResult;
   const present = info.ok ? info.value : null;
   const { edit, ...comparison } = compareStreamConfig(config, present, streamEnvironmentOf(model, place));
   return { kind: 'streamAgainst', comparison, content: present?.content ?? null, ...(edit && { edit }) };
@@ -100,17 +106,14 @@ function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamE
 }
 
 async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config: string): Promise<PreflightResult> {
-  const { stream } = consumerPlace(key);
-  const place = streamPlace(stream);
-  const [info, own] = await Promise.all([
-    requestStreamInfo(deps, place, streamInfoReply),
-    requestConsumerInfo(deps, key),
-  ]);
+  const place = streamPlace(consumerPlace(key).stream);
+  const [info, found] = await Promise.all([streamClient(deps, place).find(streamInfoReply), findConsumer(deps, key)]);
   const model = deps.model();
-  if (!info.ok) return goneOrNothing(deps, place, info.error);
-  const isNew = !own.ok && (isRefusal(own.error, 'consumerNotFound') || own.error.kind === 'unsendable');
-  if (model === null || (!own.ok && !isNew)) return noPreflightResult;
-  const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
+  if (!info.ok) return noPreflightResult;
+  if (info.value === null) return { kind: 'streamGone' };
+  if (model === null || (!found.ok && found.error.kind !== 'unsendable')) return noPreflightResult;
+  const own = found.ok ? found.value : null;
+  const present = own && { ...own, created: own.facts.created };
   const { edit, ...comparison } = compareConsumerConfig(config, present, place.name, {
     version: lowestVersion(model.servers.values()),
     versions: versionsIn(model.servers.values(), place.domain),
@@ -119,7 +122,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
     limits: null,
     serverLimits: serverLimits({ fit: placementContext([...model.servers.values()]), domain: place.domain }),
   });
-  return { kind: 'consumerAgainst', comparison, facts: own.ok ? own.value.facts : null, ...(edit && { edit }) };
+  return { kind: 'consumerAgainst', comparison, facts: own?.facts ?? null, ...(edit && { edit }) };
 }
 
 /** The stream's other consumers in the model, reduced to the fields that decide which one gets a work queue message. */
@@ -131,21 +134,21 @@ function otherConsumers(model: ClusterModel, key: ConsumerKey) {
   });
 }
 
-/** With a filter, also returns how many messages match and the first match. */
-async function contentOf(deps: PipelineDeps, place: StreamAddress, filter: string | null): Queried<StreamContent> {
-  const info = await requestStreamInfo(deps, place, streamInfoReply);
-  if (!info.ok || filter === null) return info.ok ? { ok: true, value: info.value.content } : info;
+/** How many messages match a filter, and the first of them. */
+export async function readMatching(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  filter: string,
+): Queried<Pick<StreamContent, 'matching' | 'firstMatching'>> {
   const matching = await countMatching(deps, place, filter);
   if (!matching.ok) return matching;
   const first = await requestMessageHead(deps, place, JSON.stringify({ seq: 1, next_by_subj: filter }));
-  if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return first;
-  const firstMatching = first.ok ? first.value.sequence : null;
-  return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
+  return first.ok ? ok({ matching: matching.value, firstMatching: first.value?.sequence ?? null }) : first;
 }
 
 /** The messages that a purge by this filter would find. `null`: too many subjects to count. */
 export function countMatching(deps: PipelineDeps, place: StreamAddress, filter: string): Queried<Count | null> {
-  return requestStreamInfo(deps, place, matchingReply(filter), JSON.stringify({ subjects_filter: filter }));
+  return streamClient(deps, place).info(matchingReply(filter), JSON.stringify({ subjects_filter: filter }));
 }
 
 /** Fetches one message, without its body, using `STREAM.MSG.GET`. */
@@ -153,29 +156,6 @@ export function requestMessageHead(
   deps: PipelineDeps,
   place: StreamAddress,
   body: string,
-): Queried<SequencedMessageHead> {
+): Queried<SequencedMessageHead | null> {
   return requestMessage(deps, place, { body, family: messageHeadReply, fromReplica: headOf });
-}
-
-/**
- * A server that does not run its replica also says that a stream or consumer is not found. That is therefore confirmed
- * with `CONSUMER.NAMES`, to which only the meta leader responds.
- */
-async function goneOrNothing(
-  deps: PipelineDeps,
-  place: StreamAddress,
-  failure: AccountQueryFailure,
-  consumer?: string,
-): Promise<PreflightResult> {
-  if (!isRefusal(failure, 'streamNotFound') && !isRefusal(failure, 'consumerNotFound')) return noPreflightResult;
-  const tokens = ['CONSUMER', 'NAMES', place.name];
-  for (let offset = 0; ;) {
-    const page = await requestApi(deps, place, tokens, JSON.stringify({ offset }), consumerNamesPage);
-    if (!page.ok) return isRefusal(page.error, 'streamNotFound') ? { kind: 'streamGone' } : noPreflightResult;
-    const { names, total } = page.value;
-    if (consumer === undefined || names.includes(consumer)) return noPreflightResult;
-    offset += names.length;
-    if (offset >= total) return { kind: 'consumerGone' };
-    if (names.length === 0) return noPreflightResult;
-  }
 }

@@ -2,8 +2,8 @@ import type { AuditEntry } from '#domain/actions/audit/entry.ts';
 import type { Cancel } from '#domain/base/clock.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { auditSubject } from '#domain/session/installation/audit-target.ts';
-import { keep, publish } from './audited.ts';
 import type { PipelineDeps } from './deps.ts';
+import { keep, publish } from './interlock/audited.ts';
 
 /** Between two rounds. Also longer than an action takes to save and publish its own outcome (ms). */
 export const catchUpPeriod: DurationMs = 10_000;

@@ -18,7 +18,7 @@ async function session(store: AuditStore = memoryAuditStore(), subject = 'audit.
     audit: { target: { subject, policy: 'required' }, keep: (entry) => log.keep(entry), entries: () => log.certain },
   });
   const stream = { accepts: (_body: string) => false as boolean, attempts: 0, records: [] as object[] };
-  one.transport.change = (to, body, options) => {
+  one.transport.sendChange = (to, body, options) => {
     if (to.startsWith('$JS')) return one.transport.request(to, body, options);
     stream.attempts += 1;
     if (!stream.accepts(body)) return Promise.resolve(failing({ code: 'noResponders' }));

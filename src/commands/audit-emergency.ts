@@ -13,7 +13,7 @@ export function withAuditOutage(deps: PipelineDeps, plan: Plan): Plan {
 }
 
 /** The pipeline for a plan and whatever cleans up after it. The service's guard has checked the person's role. */
-export function asConfirmed(deps: PipelineDeps, { emergency }: ConfirmedPlan): PipelineDeps {
+export function asConfirmed<Deps extends PipelineDeps>(deps: Deps, { emergency }: ConfirmedPlan): Deps {
   return emergency && !isTenant(deps) ? { ...deps, audit: { ...deps.audit, isEmergency: true } } : deps;
 }
 

@@ -23,7 +23,7 @@ async function session(isMandatory: boolean, cluster: string | null = '~1') {
   const audit: Audit = new Audit({ store, shared: 'C1', ...quiet });
   audit.setCluster(cluster);
   const sent: string[] = [];
-  one.transport.change = (subject, body, options) => {
+  one.transport.sendChange = (subject, body, options) => {
     sent.push(subject);
     return one.transport.request(subject, body, options);
   };

@@ -45,7 +45,7 @@ test('two people who act at once are each named, and still take turns', async ()
 test('the person is one token of the audit subject, and stands in full in the record', async () => {
   const { plan, runAs, until, ended, transport } = await session({ subject: 'audit.{user}', policy: 'required' });
   const records: [string, unknown][] = [];
-  transport.change = (subject, body, options) => {
+  transport.sendChange = (subject, body, options) => {
     if (!subject.startsWith('audit.')) return transport.request(subject, body, options);
     records.push([subject, JSON.parse(body)]);
     return Promise.resolve(replyOf({ stream: 'AUDIT', seq: 1 }));

@@ -18,7 +18,7 @@ async function session(policy: AuditPolicy | null, answers: readonly unknown[] =
   const one = await commandSession(createCommands, { audit: { target, keep } });
   const sent: { readonly subject: string; readonly body: string; readonly kept: number }[] = [];
   const left = [...answers];
-  one.transport.change = (subject, body, options) => {
+  one.transport.sendChange = (subject, body, options) => {
     sent.push({ subject, body, kept: kept.length });
     if (!subject.startsWith('audit.')) return one.transport.request(subject, body, options);
     const answer = left.length > 1 ? left.shift() : left[0];

@@ -1,8 +1,15 @@
+import { isByPreflight } from '#domain/actions/rules/actions.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
 import type { AccountQueryRequest } from '#contract/contract.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
-import type { ActingTenant, CommandPort, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
-import { changesPeers } from '#domain/actions/rules/actions.ts';
-import { removesUnconfirmed } from '#domain/base/removal.ts';
+import type {
+  ActingTenant,
+  Command,
+  CommandPort,
+  ConfirmedPlan,
+  Outcome,
+  Plan,
+} from '#domain/actions/commands/command.ts';
 import { shortestPeriods } from '#domain/replies/observation.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { err, ok } from '#lib/result.ts';
@@ -11,13 +18,14 @@ import { runAccountQuery } from './account/run-query.ts';
 import { AuditCatchUp } from './audit-catch-up.ts';
 import { asConfirmed, withAuditOutage } from './audit-emergency.ts';
 import { runOperation, type OperationCall } from './audit/run-operation.ts';
-import { actingFor, runAudited } from './audited.ts';
 import type { CommandDeps, FailureHost } from './deps.ts';
 import { EvacuationDriver } from './evacuation-driver.ts';
 import { FailureDesk } from './failures/failure-desk.ts';
-import { PeerChanges } from './peer-change/peer-changes.ts';
-import { runRescue } from './rescue.ts';
-import { planNow, planUnattended, runCommand, send } from './run.ts';
+import { actingFor } from './interlock/audited.ts';
+import { once } from './interlock/once.ts';
+import { PeerChanges, type RunDeps } from './peer-change/peer-changes.ts';
+import { planNow, planUnattended, rereadScopeOf } from './plan.ts';
+import { runAction } from './run-action.ts';
 import { Mover } from './streaming/mover.ts';
 import { tenantPipelines } from './tenant-pipeline.ts';
 import { finishStep, withStepChecks } from './unattended-step.ts';
@@ -29,7 +37,8 @@ export type Commands = ReturnType<typeof createCommands>;
 export function createCommands(given: CommandDeps) {
   const senders = new AccountConnections(given);
   const peerChanges = new PeerChanges();
-  const whole = { ...given, senders, peerChanges };
+  const runOn = (stream: StreamKey) => (peerChanges.holds(stream) ? 'peerChange' : given.runOn?.(stream));
+  const whole: RunDeps = { ...given, senders, peerChanges, runOn };
   const pipelineOf = tenantPipelines(whole);
   const catchUp = new AuditCatchUp(whole);
   const pipelineFor = ({ service }: QueryingPage) => actingFor(pipelineOf(service?.tenant), service?.person);
@@ -44,35 +53,13 @@ export function createCommands(given: CommandDeps) {
     run: async (confirmed, signal, person, tenant) => {
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
-      const { command } = confirmed;
-      const deps = asConfirmed(pipelineOf(tenant), confirmed);
-      const plan = await planNow(deps, command);
-      const isExclusive = changesPeers(command, plan.effect);
-      const ended = await runAudited(actingFor(deps, person), plan, async (record) => {
-        const sending = (sent: Plan) => {
-          record(sent);
-          listeners.get(confirmed)?.();
-        };
-        const admit = (fresh: Plan): Outcome | null => {
-          if (!isExclusive && changesPeers(command, fresh.effect)) return { kind: 'aborted', reason: 'planChanged' };
-          // Only someone with the right to purge can have confirmed a plan that removes messages.
-          if (removesUnconfirmed(confirmed, fresh)) return { kind: 'aborted', reason: 'removesMessages' };
-          sending(fresh);
-          return null;
-        };
-        const run = () => {
-          if (command.kind === 'metaRescue') return runRescue(deps, confirmed, sending);
-          if (isExclusive) return peerChanges.run(deps, { plan: { ...plan, basis: confirmed.basis }, admit });
-          return runCommand(deps, confirmed, undefined, async (fresh) => admit(fresh) ?? send(deps, fresh));
-        };
-        const outcome = await (isExclusive ? deps.exclusively(run) : run());
-        return outcome ?? { kind: 'aborted', reason: 'anotherRunning' };
-      });
-      return ok(ended);
+      const deps = actingFor(asConfirmed(pipelineOf(tenant), confirmed), person);
+      const plan = await planNow(deps, confirmed.command, undefined, confirmed.seen);
+      return ok(await runAction(deps, plan, { confirmed, onSent: listeners.get(confirmed) }));
     },
   };
   const evacuation = new EvacuationDriver(whole);
-  const mover = new Mover(whole, actions);
+  const mover = new Mover(whole);
   return {
     ...actions,
     /** The accounts' own connections. */
@@ -84,6 +71,9 @@ export function createCommands(given: CommandDeps) {
     /** Call once for a session. */
     openFailureDesk: (host: FailureHost) => new FailureDesk({ deps: whole, actions, pipelineFor }, host),
     checkStep: (plan: Plan) => withStepChecks(whole, plan),
+    once,
+    /** Shows the effect of an action that has not read its account, without waiting for the next poll. */
+    refresh: async (command: Command) => void (isByPreflight(command) && (await whole.read(rereadScopeOf(command)))),
     finishStep: (
       plan: Plan,
       outcome: Outcome,

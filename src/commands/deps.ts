@@ -1,3 +1,4 @@
+import type { Plan } from '#domain/actions/commands/command.ts';
 import type { Client } from '#domain/cluster/model/client-list.ts';
 import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
 import type { ContentBudget } from '#domain/account/content-budget.ts';
@@ -10,7 +11,7 @@ import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { UserPermissions } from '#domain/replies/servers.ts';
-import type { Run, RunDriver, RunHead } from '#domain/runs/run.ts';
+import type { Run, RunDriver, RunHead, RunTask } from '#domain/runs/run.ts';
 import type { AccountSignIn } from '#domain/session/access/identity.ts';
 import type { AccessLevel } from '#domain/session/access/levels.ts';
 import type { Result } from '#lib/result.ts';
@@ -35,6 +36,8 @@ export type RereadScope =
 export interface CommandDeps {
   readonly transport: Transport;
   readonly clock: Pick<Clock, 'now' | 'after'>;
+  /** Aborted when the session ends. */
+  readonly signal: AbortSignal;
   /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
   /** Shows long-running work to all who may see its subject. */
@@ -49,8 +52,8 @@ export interface CommandDeps {
   };
   /** A failed message that is published again by hand is noted here. */
   readonly failures?: () => FailureLedger;
-  /** Whether a conversion that is not over involves the stream. */
-  readonly isConverting?: (stream: StreamKey) => boolean;
+  /** The kind of the run that has the stream to itself. */
+  readonly runOn?: ((stream: StreamKey) => RunTask['kind'] | undefined) | undefined;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */
@@ -109,4 +112,6 @@ export interface FailureHost {
 /** {@link CommandDeps} plus the connections that actions are sent over. */
 export interface PipelineDeps extends CommandDeps {
   readonly senders: AccountConnections;
+  /** Set while a change has its entry in the audit log. The interlock admits nothing without it. */
+  readonly audited?: { readonly onAdmitted?: (plan: Plan) => void };
 }

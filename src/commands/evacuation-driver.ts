@@ -16,8 +16,8 @@ import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { invariant } from '#lib/invariant.ts';
 import { sleep } from '#lib/waiting.ts';
-import { actingFor } from './audited.ts';
 import { cancelIfLeaderless, isFailure, nothingToCancel, runWithLockHeld } from './evacuation-send.ts';
+import { actingFor } from './interlock/audited.ts';
 import type { RunDeps } from './peer-change/peer-changes.ts';
 
 /** Interval between checks of the model (ms). */

@@ -1,30 +1,23 @@
 import type { Command, Outcome } from '#domain/actions/commands/command.ts';
 import { asStepOfRun } from '#domain/actions/preconditions/copy-risk.ts';
-import { changesPeers } from '#domain/actions/rules/actions.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
-import { runAudited } from './audited.ts';
+import { isRefusal } from '#collect/jetstream/errors.ts';
 import type { RunDeps } from './peer-change/peer-changes.ts';
-import { planUnattended, runCommand } from './run.ts';
-
-/**
- * Error code for cancelling a move when none is in progress.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L868
- */
-const moveNotInProgress = 10_129;
+import { planUnattended } from './plan.ts';
+import { runAction } from './run-action.ts';
 
 /** Runs the full action pipeline except for the peer-change lock, which the evacuation driver already holds. */
 export async function runWithLockHeld(
-  deps: RunDeps,
+  given: RunDeps,
   command: Command,
   isCancelled: () => boolean = () => false,
 ): Promise<Outcome> {
+  // An earlier move of its own may still be followed.
+  const runOn = (stream: StreamKey) => (given.peerChanges.holds(stream) ? undefined : given.runOn?.(stream));
+  const deps: RunDeps = { ...given, runOn, exclusively: (run) => run() };
   const plan = asStepOfRun(await planUnattended(deps, command));
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
-  return runAudited(deps, plan, () =>
-    changesPeers(command, plan.effect)
-      ? deps.peerChanges.run(deps, { plan, admit: () => null, isCalledOff: isCancelled })
-      : runCommand(deps, plan, isCancelled),
-  );
+  return runAction(deps, plan, { isCalledOff: isCancelled });
 }
 
 /**
@@ -41,7 +34,7 @@ export async function cancelIfLeaderless(deps: RunDeps, stream: StreamKey, outco
  * The cancellation was not sent, or the move had just finished, which the leader's own row only shows later (2.15.1).
  */
 export function nothingToCancel(outcome: Outcome): boolean {
-  if (outcome.kind === 'failed') return outcome.code === moveNotInProgress;
+  if (outcome.kind === 'failed') return isRefusal(outcome, 'moveNotInProgress');
   return outcome.kind === 'aborted' || (outcome.kind === 'notVerified' && outcome.reason === 'refusedYetChanged');
 }
 

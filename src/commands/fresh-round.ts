@@ -2,7 +2,7 @@ import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { isLate, isResponding } from '#domain/cluster/model/presence.ts';
-import { sleep } from '#lib/waiting.ts';
+import { waitUntil } from '#lib/waiting.ts';
 import type { PipelineDeps, RereadScope } from './deps.ts';
 
 /** By then a server that has not been seen no longer counts as responding (ms). */
@@ -16,7 +16,7 @@ const lookEvery: DurationMs = 100;
  * Resolves with the servers that answered the read, or with `null` if a server is still in doubt.
  */
 export async function freshRound(
-  { clock, read, model }: Pick<PipelineDeps, 'clock' | 'read' | 'model'>,
+  { clock, read, model, signal }: Pick<PipelineDeps, 'clock' | 'read' | 'model' | 'signal'>,
   scope: RereadScope,
 ): Promise<ReadonlySet<ServerName> | null> {
   const begun = clock.now();
@@ -26,9 +26,6 @@ export async function freshRound(
     isResponding(presence) &&
     !answered.has(name) &&
     (lastSeen === null || lastSeen <= begun || isLate(presence));
-  for (let waited = 0; [...(model()?.servers.values() ?? [])].some(isInDoubt); waited += lookEvery) {
-    if (waited >= maxWait) return null;
-    await sleep(clock, lookEvery);
-  }
-  return answered;
+  const isDecided = () => ![...(model()?.servers.values() ?? [])].some(isInDoubt);
+  return (await waitUntil({ clock, signal, timeout: maxWait, pause: lookEvery }, isDecided, Boolean)) ? answered : null;
 }

@@ -2,14 +2,14 @@ import type { PermitContext } from '#domain/actions/commands/action.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
 import { acksRefusal, mayLoseAcks, streamExposedBy } from '#domain/actions/rules/lost-acks.ts';
-import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { consumerPlace, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { accountLimits } from './account/account.ts';
-import type { Queried } from './account/api-request.ts';
 import type { PipelineDeps } from './deps.ts';
 import { listConsumerStates, readStored } from './stored-messages.ts';
 
-type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'isConverting'>;
+type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'isHeldByRun'>;
 
 /** Reads what only a plan needs. The pre-flight, in contrast, is also repeated while the outcome is verified. */
 export async function readPlanFacts(
@@ -26,9 +26,10 @@ export async function readPlanFacts(
     isReachable && exposed !== null ? listConsumerStates(deps, streamPlace(exposed)) : null,
     isReachable && command.kind === 'streamScale' ? accountLimits(deps, streamPlace(command.stream)) : null,
   ]);
+  const stream = 'consumer' in command ? consumerPlace(command.consumer).stream : 'stream' in command && command.stream;
   return {
     stored,
-    isConverting: 'stream' in command && deps.isConverting?.(command.stream) === true,
+    isHeldByRun: stream !== false && deps.runOn?.(stream) !== undefined,
     ...(consumers !== null && { listedConsumers: consumers.ok ? consumers.value : null }),
     ...(limits?.ok === true && { accountLimits: limits.value }),
   };

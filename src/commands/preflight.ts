@@ -7,10 +7,10 @@ import { connzReply } from '#wire/connz.ts';
 import { connzBody } from '#wire/connz-request.ts';
 import { streamConfigReply } from '#wire/ops/stream-config.ts';
 import { varzReply } from '#wire/varz.ts';
-import { errorCodes } from './account/api-request.ts';
 import { runAssetPreflight } from './asset-preflight.ts';
 import type { PipelineDeps } from './deps.ts';
 import { leaderlessPreflight } from './leaderless-preflight.ts';
+import { streamClient } from './stream-client.ts';
 
 /** Leaders respond within 10 ms, so one that misses this deadline is not responding (ms). */
 const preflightDeadline: DurationMs = 2000;
@@ -21,14 +21,8 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
     case 'nothing':
       return noPreflightResult;
     case 'streamConfig': {
-      const prefix = deps.apiPrefix(preflight.account, preflight.domain);
-      if (prefix === null || !isToken(preflight.stream)) return noPreflightResult;
-      const request = { subject: [...prefix, 'STREAM', 'INFO', preflight.stream], body: '' };
-      const answer = await deps.senders.ask(preflight.account, request, preflightDeadline);
-      const reply = answer.ok ? streamConfigReply.read(answer.value.payload) : null;
-      if (reply?.ok === true) return reply.value;
-      const isGone = reply?.error.kind === 'refused' && reply.error.refusal.errorCode === errorCodes.streamNotFound;
-      return isGone ? { kind: 'streamGone' } : noPreflightResult;
+      const found = await streamClient(deps, { ...preflight, name: preflight.stream }).find(streamConfigReply);
+      return found.ok ? (found.value ?? { kind: 'streamGone' }) : noPreflightResult;
     }
     case 'serverConfig': {
       const reply = varzReply.read(await system(deps, preflight.server, 'VARZ', ''));

@@ -1,26 +1,21 @@
-import type { ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { Reply } from '#transport/transport.ts';
 import type { Refusal } from '#wire/decoded.ts';
 import { rescueReply } from '#wire/ops/change.ts';
 import type { PipelineDeps } from './deps.ts';
-import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run.ts';
+import { failed, outcomeIfUnsent, runCommand } from './run.ts';
 
 /**
  * Asks every responding peer to lower its quorum, and each decides for itself. One is enough: a leader can then be
  * elected, with five minutes to remove the dead peers. All responses are therefore collected before an outcome is
- * reported. `sending` is called when the request goes out.
+ * reported.
  */
-export async function runRescue(
-  deps: PipelineDeps,
-  plan: ConfirmedPlan,
-  sending: (sent: Plan) => void,
-): Promise<Outcome> {
+export async function runRescue(deps: PipelineDeps, plan: ConfirmedPlan): Promise<Outcome> {
   const responses = new Map<ServerName, Refusal | null>();
-  const outcome = await runCommand(deps, plan, undefined, async (fresh) => {
-    const { request, basis } = fresh;
-    if (request === null) return { kind: 'aborted', reason: 'unsendable' };
+  const outcome = await runCommand(deps, plan, undefined, async (admitted) => {
+    const { basis } = admitted.plan;
     const allResponded = () => basis.members.every((name) => responses.has(name));
     const expect = ({ payload }: Reply) => {
       const reply = rescueReply.read(payload);
@@ -29,8 +24,7 @@ export async function runRescue(
         responses.set(reply.error.refusal.server, reply.error.refusal);
       return allResponded();
     };
-    sending(fresh);
-    const answer = await deps.senders.change(request, replyDeadline, { expect });
+    const answer = await admitted.send(undefined, { expect });
     if (!answer.ok) return outcomeIfUnsent(answer.error);
     const last = rescueReply.read(answer.value.payload);
     if (responses.size === 0 && !last.ok && last.error.kind === 'refused') return failed(last.error.refusal);

@@ -41,7 +41,7 @@ describe('a meta leader step-down', () => {
 
   it('is not verified if it was accepted but changed nothing', async () => {
     const { commands, transport, run, sent } = await session();
-    transport.change = responding(replyOf({ success: true }));
+    transport.sendChange = responding(replyOf({ success: true }));
     expect(await run(await commands.plan(command))).toEqual({
       ok: true,
       value: { kind: 'notVerified', reason: 'timeout' },
@@ -52,7 +52,7 @@ describe('a meta leader step-down', () => {
   it('is verified by reading the state if its reply is lost, and is never resent', async () => {
     const { commands, cluster, transport, run } = await session();
     let changes = 0;
-    transport.change = () => {
+    transport.sendChange = () => {
       changes += 1;
       cluster.metaLeader = 'n4';
       return Promise.resolve(err({ code: 'outcomeUnknown' }));
@@ -77,7 +77,7 @@ describe('a meta leader step-down', () => {
   it("fails with the server's error if the leader refuses it", async () => {
     const { commands, transport, run } = await session();
     const error = { code: 400, err_code: 10005, description: 'no replacement peer connected' };
-    transport.change = responding(replyOf({ error }));
+    transport.sendChange = responding(replyOf({ error }));
     expect(await run(await commands.plan(command))).toEqual({
       ok: true,
       value: { kind: 'failed', code: 10005, description: 'no replacement peer connected' },
@@ -86,7 +86,7 @@ describe('a meta leader step-down', () => {
 
   it('fails if the user lacks permission', async () => {
     const { commands, transport, run } = await session();
-    transport.change = responding(err({ code: 'denied', operation: 'publish' }));
+    transport.sendChange = responding(err({ code: 'denied', operation: 'publish' }));
     expect(await run(await commands.plan(command))).toMatchObject({ value: { kind: 'failed', description: 'denied' } });
   });
 

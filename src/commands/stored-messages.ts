@@ -6,11 +6,12 @@ import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/id
 import { ageCutoffs } from '#domain/config/removal/limits.ts';
 import { removalOf, removingFields, type ContentChange } from '#domain/config/removal/removal.ts';
 import { gapCount, type ConsumerInterest, type StoredMessages } from '#domain/config/removal/stored-messages.ts';
-import { consumerStatesReply } from '#wire/ops/consumer-info.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { consumerStatePage } from '#wire/ops/account.ts';
 import { storedMessagesReply } from '#wire/ops/stored-messages.ts';
-import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request.ts';
 import { requestMessageHead } from './asset-preflight.ts';
 import type { PipelineDeps } from './deps.ts';
+import { streamClient } from './stream-client.ts';
 
 /** An open dialog plans again every few seconds, so longer lists of subjects or deleted sequences are not requested. */
 const longestList = 2000;
@@ -32,7 +33,7 @@ export async function readStored(
 async function readOne(deps: PipelineDeps, { stream, change }: StreamContentChange): Promise<StoredMessages | null> {
   if (removalOf(change, null) === undefined) return null;
   const place = streamPlace(stream);
-  const totals = await requestStreamInfo(deps, place, storedMessagesReply);
+  const totals = await streamClient(deps, place).info(storedMessagesReply);
   if (!totals.ok) return null;
   const rough = removalOf(change, totals.value);
   return rough === undefined || rough.atLeast === rough.atMost || change.kind === 'sourcing'
@@ -55,7 +56,7 @@ async function withDetails(
     ...(gapCount(totals) <= longestList && { deleted_details: true }),
     ...(needsSubjects && totals.subjectCount <= longestList && { subjects_filter: '>' }),
   };
-  const detailed = await requestStreamInfo(deps, place, storedMessagesReply, JSON.stringify(lists));
+  const detailed = await streamClient(deps, place).info(storedMessagesReply, JSON.stringify(lists));
   if (!detailed.ok) return totals;
   const stored = detailed.value;
   const times = change.kind === 'streamUpdate' && fields.includes('maxAge') ? ageCutoffs(change.after, stored) : [];
@@ -65,7 +66,7 @@ async function withDetails(
 
 /** The first page, which holds up to 256 consumers. */
 export function listConsumerStates(deps: PipelineDeps, place: StreamAddress): Queried<readonly ConsumerInterest[]> {
-  return requestApi(deps, place, ['CONSUMER', 'LIST', place.name], '{"offset":0}', consumerStatesReply);
+  return streamClient(deps, place).allConsumers(consumerStatePage, { maxPages: 1 });
 }
 
 /** Servers before 2.11 reject the request. */
@@ -76,6 +77,5 @@ async function sequenceAt(
   time: number,
 ): Promise<readonly (readonly [number, Count])[]> {
   const first = await requestMessageHead(deps, place, JSON.stringify({ start_time: new Date(time).toISOString() }));
-  if (first.ok) return [[time, first.value.sequence]];
-  return isRefusal(first.error, 'messageNotFound') ? [[time, add(lastSeq, 1)]] : [];
+  return first.ok ? [[time, first.value?.sequence ?? add(lastSeq, 1)]] : [];
 }

@@ -19,10 +19,15 @@ export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): str
 export function describeSideEffect(t: Translate, { command, removes }: Plan): readonly string[] {
   const { kind } = command;
   if (removes === undefined) return [];
-  const { upstreams } = removes;
+  const { upstreams, isRising } = removes;
+  const rise = isRising ? [t('removal:rising')] : [];
   if (upstreams !== undefined)
-    return [describeRemoval(t, removes), t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) })];
-  return hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
+    return [
+      describeRemoval(t, removes),
+      ...rise,
+      t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) }),
+    ];
+  return hasSideEffect(kind) ? [describeRemoval(t, removes), ...rise, t(`removal:why.${kind}`)] : rise;
 }
 
 const withSideEffect = [

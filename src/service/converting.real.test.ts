@@ -47,7 +47,7 @@ it('a stream is not purged until its conversion is over', async () => {
     return valueOf(await ann.value('startHandover', { choices, basis, removes: false }));
   };
   await waitFor(start, { what: 'the start of the conversion' });
-  expect(await permitOf('S')).toEqual({ kind: 'refused', reason: 'converting' });
+  expect(await permitOf('S')).toEqual({ kind: 'refused', reason: 'heldByRun' });
 
   await outstanding?.ackAck();
   await expect.poll(() => permitOf('T'), { timeout: 30_000 }).toEqual({ kind: 'allowed' });

@@ -77,6 +77,7 @@ export async function commandSession(
     streaming: () => Promise.resolve(null),
     transport,
     clock,
+    signal: new AbortController().signal,
     model: () => draw().model,
     losses: { report: (loss) => void losses.push(loss), isRequested: () => false },
     isReadOnly: () => isReadOnly,
@@ -93,14 +94,14 @@ export async function commandSession(
 
   /** The mutating requests sent so far, in order. */
   const changes: string[] = [];
-  transport.change = (subject, body, options) => {
+  transport.sendChange = (subject, body, options) => {
     changes.push(subject);
     return transport.request(subject, body, options);
   };
 
   /** Overrides the servers' response. `apply` is the effect that takes place regardless. */
   function answerWith(answer: Result<Reply, TransportError>, apply: () => void = () => undefined): void {
-    transport.change = (subject) => {
+    transport.sendChange = (subject) => {
       changes.push(subject);
       apply();
       return Promise.resolve(answer);
@@ -110,7 +111,7 @@ export async function commandSession(
   /** Delivers replies in order for as long as the caller listens. The returned function gives the number delivered. */
   function answerInTurn(replies: readonly object[], apply: () => void = () => undefined): () => number {
     let seen = 0;
-    transport.change = (subject, _body, { expect: isLast }) => {
+    transport.sendChange = (subject, _body, { expect: isLast }) => {
       changes.push(subject);
       apply();
       const answers = replies.map(replyOf);

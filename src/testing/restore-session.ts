@@ -143,7 +143,7 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
     if (subject.endsWith('.STREAM.INFO.SHELF')) return (await wait(how.deadlineMs), lost);
     return subject.endsWith('.STREAM.NAMES') ? replyOf({ total: 1, streams: ['SHELF'] }) : answer;
   };
-  transport.change = (subject) => {
+  transport.sendChange = (subject) => {
     if (transport.state !== 'live') return Promise.resolve(err({ code: 'notLive', state: transport.state }));
     if (subject.startsWith('audit.')) return Promise.resolve(script.audit());
     changes.push(subject);

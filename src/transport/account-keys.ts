@@ -1,8 +1,8 @@
 import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
 import { bucketOf } from '#domain/base/bucket-names.ts';
 import type { Clock } from '#domain/base/clock.ts';
-import { ok, type Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores.ts';
+import type { Result } from '#lib/result.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
 import { onAllDelivered } from './all-delivered.ts';
 import { onAbort } from './listeners.ts';
 import { MsgHdrsImpl } from './nats-library.ts';
@@ -48,18 +48,26 @@ type BucketKeys = ReturnType<typeof keysOf>;
 const standIn = 'filter';
 const same = <T>(value: T) => value;
 
-/** Runs an operation on a key-value bucket. Never creates one: a missing bucket is an error. */
+/** Reads from a key-value bucket. Never creates one: a missing bucket is an error. */
 export async function withKeys<T>(
   transport: Transport,
   place: BucketAddress,
-  intent: Intent,
+  run: (keys: Pick<BucketKeys, 'matching'>) => Promise<T>,
+): Promise<Result<T, StoreFault>> {
+  const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place));
+  if (!found.ok) return found;
+  return runStoreOperation(transport, 'read', (native) =>
+    run(keysOf(jetstream(native, found.value.api), found.value, streamOf(place))),
+  );
+}
+
+export function writeKeys<T>(
+  transport: Transport,
+  place: BucketAddress,
   run: (keys: BucketKeys) => Promise<T>,
 ): Promise<Result<T, StoreFault>> {
-  const found =
-    intent === 'read' ? await runStoreOperation(transport, 'read', (native) => keysPlace(native, place)) : ok(place);
-  if (!found.ok) return found;
-  return runStoreOperation(transport, intent, (native) =>
-    run(keysOf(jetstream(native, found.value.api), found.value, streamOf(place))),
+  return runStoreOperation(transport, 'change', (native) =>
+    run(keysOf(jetstream(native, place.api), place, streamOf(place))),
   );
 }
 
@@ -85,7 +93,7 @@ export async function watchKeys(
   let resumeFromRevision = 0;
   for (;;) {
     const { link } = transport;
-    const watched = await withKeys(transport, place, 'read', async (keys) => {
+    const watched = await withKeys(transport, place, async (keys) => {
       const filling = new AbortController();
       const complete = () => {
         filling.abort();
@@ -114,7 +122,7 @@ export async function watchKeys(
 
 /** Calls `take` with all retained revisions of a key, oldest first. */
 export async function keyHistory(
-  keys: BucketKeys,
+  keys: Pick<BucketKeys, 'matching'>,
   key: string,
   take: (entry: StoredKey) => void,
   { clock, signal }: KeyReading,

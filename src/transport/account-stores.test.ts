@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { fakeClock } from '#testing/fakes/fake-clock.ts';
 import { FakeLink } from '#testing/fakes/fake-link.ts';
 import { getObject } from './account-download.ts';
-import { keyHistory, operationOf, withKeys, type StoredKey } from './account-keys.ts';
+import { keyHistory, operationOf, withKeys, writeKeys, type StoredKey } from './account-keys.ts';
 import { putObject } from './account-objects.ts';
 import type { Transport } from './transport.ts';
 
@@ -45,15 +45,15 @@ const objectsWorld = (info: object | null) => world({}, info);
 describe('a bucket operation', () => {
   it('leaves no listener on the connection, however it ends', async () => {
     const { link, transport } = keysWorld();
-    expect(await withKeys(transport, place, 'read', () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
-    await withKeys(transport, place, 'read', () => Promise.reject(new Error('no')));
+    expect(await withKeys(transport, place, () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
+    await withKeys(transport, place, () => Promise.reject(new Error('no')));
     expect(link.listeners).toBe(0);
   });
 
   it('ends with the connection: a write has an unknown outcome, a read is interrupted', async () => {
     const { link, transport } = keysWorld();
     const run = vi.fn(() => new Promise<never>(() => undefined));
-    const [change, read] = [withKeys(transport, place, 'change', run), withKeys(transport, place, 'read', run)];
+    const [change, read] = [writeKeys(transport, place, run), withKeys(transport, place, run)];
     await expect.poll(() => run).toHaveBeenCalledTimes(2);
     link.end();
     expect(await change).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
@@ -71,14 +71,17 @@ describe('a bucket operation', () => {
   ] as const)('classifies the error %s of a %s', async (code, intent, fault) => {
     const { transport } = keysWorld();
     const failing = () => Promise.reject(new NatsError('its words', code));
-    expect(await withKeys(transport, place, intent, failing)).toEqual({ ok: false, error: fault });
+    expect(await (intent === 'read' ? withKeys : writeKeys)(transport, place, failing)).toEqual({
+      ok: false,
+      error: fault,
+    });
   });
 
   it('does not start on a connection that is not live', async () => {
     const { transport } = keysWorld();
     const stale = { ...transport, state: 'stale' } as Transport;
     const run = () => Promise.reject(new Error('begun'));
-    expect(await withKeys(stale, place, 'read', run)).toEqual({
+    expect(await withKeys(stale, place, run)).toEqual({
       ok: false,
       error: { code: 'notLive', state: 'stale' },
     });
@@ -119,7 +122,7 @@ describe('a key revision', () => {
       history: () => Promise.resolve(Object.assign(keys.history(), { getReceived: () => 0 })),
     });
     const read: unknown[] = [];
-    await withKeys(transport, place, 'read', (bucket) =>
+    await withKeys(transport, place, (bucket) =>
       keyHistory(bucket, 'k', (entry) => read.push(entry), { clock: fakeClock(), signal: never }),
     );
     expect(read).toEqual(states);

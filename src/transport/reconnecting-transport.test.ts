@@ -275,7 +275,7 @@ describe('a gather', () => {
 
 describe('a change request', () => {
   it('resolves like any request while the connection is live', async () => {
-    const changing = session.change(question, '', { deadlineMs: 1000 });
+    const changing = session.sendChange(question, '', { deadlineMs: 1000 });
     await settle();
     link.reply('done');
     const changed = await changing;
@@ -286,25 +286,25 @@ describe('a change request', () => {
     link.answersPing = false;
     void keeper.probe();
     await clock.pass(2000);
-    expect(await session.change(question, '', { deadlineMs: 1000 })).toEqual({
+    expect(await session.sendChange(question, '', { deadlineMs: 1000 })).toEqual({
       ok: false,
       error: { code: 'notLive', state: 'stale' },
     });
     link.end();
-    expect(await session.change(question, '', { deadlineMs: 1000 })).toMatchObject(failed('notLive'));
+    expect(await session.sendChange(question, '', { deadlineMs: 1000 })).toMatchObject(failed('notLive'));
     expect(link.published).toEqual([]);
   });
 
   it('has an unknown outcome if no reply arrives for any reason, and is never resent', async () => {
-    const slow = session.change(question, '', { deadlineMs: 1000 });
+    const slow = session.sendChange(question, '', { deadlineMs: 1000 });
     await clock.pass(1250);
     expect(await slow).toEqual(failed('outcomeUnknown'));
 
-    const unread = session.change(question, '', { deadlineMs: 1000 });
+    const unread = session.sendChange(question, '', { deadlineMs: 1000 });
     link.reply('x'.repeat(101));
     expect(await unread).toEqual(failed('outcomeUnknown'));
 
-    const cut = session.change(question, '', { deadlineMs: 1000 });
+    const cut = session.sendChange(question, '', { deadlineMs: 1000 });
     const next = new FakeLink('a');
     dial.outcomes.push(next);
     link.end();
@@ -316,10 +316,10 @@ describe('a change request', () => {
   });
 
   it('is known to be undelivered if the server reports that', async () => {
-    const nobody = session.change(question, '', { deadlineMs: 1000 });
+    const nobody = session.sendChange(question, '', { deadlineMs: 1000 });
     link.reply('', { noResponders: true });
     expect(await nobody).toEqual(failed('noResponders'));
-    const refused = session.change(question, '', { deadlineMs: 1000 });
+    const refused = session.sendChange(question, '', { deadlineMs: 1000 });
     link.deny('question');
     expect(await refused).toMatchObject(failed('denied'));
   });
@@ -378,7 +378,7 @@ describe('a renewal', () => {
   });
 
   it('lets a change finish on the old link, sends new requests on the new one, and never changes the state', async () => {
-    const changing = session.change(question, '', { deadlineMs: 1000 });
+    const changing = session.sendChange(question, '', { deadlineMs: 1000 });
     dial.outcomes.push(next);
     expect(await session.renew(credentials)).toEqual({ ok: true, value: null });
     link.reply('done');

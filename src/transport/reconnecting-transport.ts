@@ -116,7 +116,7 @@ export class ReconnectingTransport implements Transport {
     return reply ? ok(reply) : err(gathered.value.damaged[0] ?? { code: 'damaged' });
   }
 
-  async change(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>> {
+  async sendChange(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>> {
     if (this.state !== 'live') return err({ code: 'notLive', state: this.state });
     const gathered = await this.gather(subject, body, { expect: 1, ...options });
     if (!gathered.ok && neverArrived(gathered.error)) return gathered;

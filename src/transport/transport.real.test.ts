@@ -129,7 +129,7 @@ describe('a cluster of three real servers', () => {
       ok: false,
       error: { code: 'noResponders' },
     });
-    expect(await transport.change(nobody, '', { deadlineMs: 10_000 })).toEqual({
+    expect(await transport.sendChange(nobody, '', { deadlineMs: 10_000 })).toEqual({
       ok: false,
       error: { code: 'noResponders' },
     });
@@ -201,7 +201,7 @@ describe('a cluster of three real servers', () => {
     await cluster.freeze('n3');
     try {
       await reaches(transport, 'stale');
-      expect(await transport.change(subject('told', 'by', 'us'), '', { deadlineMs: 1000 })).toEqual({
+      expect(await transport.sendChange(subject('told', 'by', 'us'), '', { deadlineMs: 1000 })).toEqual({
         ok: false,
         error: { code: 'notLive', state: 'stale' },
       });
@@ -222,7 +222,7 @@ describe('a cluster of three real servers', () => {
     const unresponsive = subject('silent');
     transport.subscribe(unresponsive, { message: () => undefined });
     const reading = transport.gather(unresponsive, '', { deadlineMs: 30_000 });
-    const changing = transport.change(unresponsive, '', { deadlineMs: 30_000 });
+    const changing = transport.sendChange(unresponsive, '', { deadlineMs: 30_000 });
     await transport.rtt();
     await cluster.kill('n2');
     expect(await reading).toEqual({ ok: false, error: { code: 'interrupted' } });

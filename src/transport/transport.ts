@@ -31,14 +31,14 @@ export interface Transport {
    * passed. Fewer replies than expected is a success; none at all is an error.
    */
   gather(subject: Subject, body: string, options: GatherOptions): Promise<Result<Gathered, TransportError>>;
-  /** Requests one reply. For reads only: see {@link Transport.change}. */
+  /** Requests one reply. For reads only: see {@link Transport.sendChange}. */
   request(subject: Subject, body: string, options: RequestOptions): Promise<Result<Reply, TransportError>>;
   /**
    * Sends a request that changes something, once and without retries. Fails with `notLive` unless the connection is
    * live. `outcomeUnknown` means that it was sent but its result is unknown. Returns the last reply if `expect` asks
    * for several.
    */
-  change(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>>;
+  sendChange(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>>;
   /** Subscribes until unsubscribed, across reconnects. Under a limit, the latest subscriptions are given up first. */
   subscribe(subject: Subject, handler: SubscriptionHandler): Unsubscribe;
   /** Creates a new reply subject. */

@@ -32,3 +32,13 @@ export interface Family<T> {
   /** Decodes an already parsed value, for example from a recording. */
   decode(value: unknown): Decoded<T>;
 }
+
+/** One page of a list. */
+export interface Page<Item> {
+  readonly items: readonly Item[];
+  readonly total: number;
+  /** Number of names that the page covers, with or without details. The next page starts after them. */
+  readonly limit: number;
+  /** Listed by the servers but not among the items: a leader did not respond in time, or a newer server is required. */
+  readonly missing: number;
+}

@@ -5,6 +5,7 @@ import { counter, field, fields, optional, size, timeOrNull, type ReplyFields } 
 export function storedOf(reply: ReplyFields): StoredData {
   const state = field(reply, 'state', fields);
   return {
+    created: optional(reply, 'created', timeOrNull, null),
     messages: field(state, 'messages', counter),
     bytes: optional(state, 'bytes', counter, 0),
     firstSeq: optional(state, 'first_seq', counter, 0),

@@ -2,6 +2,8 @@ import type { Clock } from '#domain/base/clock.ts';
 import { serverName, type ServerName, type StreamName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isToken } from '#domain/base/token.ts';
+import { clientOver, JetStreamClient, undecoded } from '#collect/jetstream/client.ts';
+import { refusalOf } from '#collect/jetstream/errors.ts';
 import { err } from '#lib/result.ts';
 import { withTimeout } from '#lib/waiting.ts';
 import type { Transport } from '#transport/transport.ts';
@@ -11,7 +13,7 @@ import type { StreamReply } from '#collect/intake/decode-api.ts';
 import type { Ingest } from '#collect/intake/ingest.ts';
 import type { DecodedEntry } from '#collect/intake/intake-decoder.ts';
 import { trafficOf, type ApiTraffic } from './api-cost.ts';
-import { askApi, consumerPages, laterOffsets, listPage, problemText, type ReadPage } from './list-pages.ts';
+import { consumerPages, laterOffsets, wholePage } from './list-pages.ts';
 
 export interface ApiReaderDeps {
   readonly transport: Pick<Transport, 'request' | 'server'>;
@@ -23,6 +25,8 @@ export interface ApiReaderDeps {
 
 /** A page that takes longer is waiting for a dead server, and does not hold up the next (ms). */
 const pageGap: DurationMs = 400;
+/** A stream without a leader does not respond, and the poll waits for this long (ms). */
+const infoDeadline: DurationMs = 2000;
 
 /** Sends the reads of an account's API, and ingests their replies. */
 export class ApiReader {
@@ -38,27 +42,29 @@ export class ApiReader {
   async streams(): Promise<ApiTraffic & { readonly failure: string | null; readonly workMs: DurationMs }> {
     const { clock, take, signal } = this.deps;
     let [workMs, bytes] = [0, 0];
-    const read = async (offset: number): Promise<ReadPage> => {
+    const read = async (offset: number) => {
       const askedAt = clock.now();
-      const page = await listPage(this.#route, ['STREAM', 'LIST'], offset);
+      const page = await this.#client.page(['STREAM', 'LIST'], wholePage, offset);
       if (!page.ok) return page;
-      const [at, { head, payload }] = [clock.now(), page.value];
+      const at = clock.now();
+      const { payload, isWhole, unplaced } = page.value;
       bytes += payload.length;
-      if (head.isWhole) workMs += Math.min(at - askedAt, pageGap);
-      if (offset === 0 && head.unplaced !== null) await this.#findHost(head.unplaced);
+      if (isWhole) workMs += Math.min(at - askedAt, pageGap);
+      if (offset === 0 && unplaced !== null) await this.#findHost(unplaced);
       const { problem } = take({ kind: 'api', what: 'page', askedAt, at, host: this.#host, payload }, offset === 0);
-      return problem === null ? page : err(problemText(problem));
+      return problem === null ? page : err(refusalOf(problem));
     };
     const first = await read(0);
     const pages = [Promise.resolve(first)];
-    for (const offset of first.ok ? laterOffsets(first.value.head) : []) {
+    for (const offset of first.ok ? laterOffsets(first.value) : []) {
       if (signal.aborted) break;
       const page = read(offset);
       pages.push(page);
       if ((await withTimeout(clock, page, pageGap))?.ok === false) break;
     }
-    const failed = (await Promise.all(pages)).find((page) => !page.ok);
-    return { requests: pages.length, bytes, failure: failed?.error ?? null, workMs };
+    const failed = (await Promise.all(pages)).find((page) => !page.ok)?.error;
+    const failure = failed?.kind === 'refused' ? failed.description : (failed?.kind ?? null);
+    return { requests: pages.length, bytes, failure, workMs };
   }
 
   /** Each stream's leader answers this, also without a meta leader. Resolves with the leaders that did. */
@@ -67,10 +73,10 @@ export class ApiReader {
     const askedAt = clock.now();
     const leaders = streams.filter(isToken).map(async (stream) => {
       if (this.#denied.has(stream)) return [];
-      const answer = await askApi(this.#route, ['STREAM', 'INFO', stream]);
-      if (!answer.ok && answer.error.code === 'denied') this.#denied.add(stream);
+      const answer = await this.#client.request(['STREAM', 'INFO', stream], '', undecoded, infoDeadline);
+      if (!answer.ok && answer.error.kind === 'denied') this.#denied.add(stream);
       if (!answer.ok) return [];
-      const replies = [{ stream, payload: answer.value.payload }];
+      const replies = [{ stream, payload: answer.value }];
       return leadersIn(
         take({ kind: 'api', what: 'infos', askedAt, at: clock.now(), host: this.#host, replies }, false),
       );
@@ -92,9 +98,9 @@ export class ApiReader {
 
   /** All pages or none. */
   async #consumerPages(stream: StreamName): Promise<readonly StreamReply[]> {
-    const pages = await consumerPages(this.#route, stream);
+    const pages = await consumerPages(this.#client, stream);
     const at = this.deps.clock.now();
-    if (!pages.ok && pages.error === 'denied')
+    if (!pages.ok && pages.error.kind === 'denied')
       this.deps.take({ kind: 'api', what: 'denied', askedAt: at, at, stream }, false);
     return pages.ok ? pages.value.map((payload) => ({ stream, payload })) : [];
   }
@@ -107,14 +113,14 @@ export class ApiReader {
   async #findHost(stream: StreamName): Promise<void> {
     const { transport, api } = this.deps;
     if (transport.server?.domain === api.account.domain || !isToken(stream)) return;
-    const answer = await askApi(this.#route, ['STREAM', 'INFO', stream]);
-    const item = answer.ok ? listedStreamInfo(answer.value.payload) : null;
+    const answer = await this.#client.request(['STREAM', 'INFO', stream], '', undecoded, infoDeadline);
+    const item = answer.ok ? listedStreamInfo(answer.value) : null;
     if (item?.kind === 'reported')
       this.#remoteHost = item.detail.group?.leader ?? serverName(api.account.domain || '?');
   }
 
-  get #route() {
-    return { transport: this.deps.transport, prefix: this.deps.api.prefix };
+  get #client(): JetStreamClient {
+    return clientOver({ transport: this.deps.transport, prefix: this.deps.api.prefix });
   }
 }
 

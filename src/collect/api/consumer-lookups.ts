@@ -1,23 +1,16 @@
 import type { Clock } from '#domain/base/clock.ts';
-import {
-  streamPlace,
-  type AccountId,
-  type ConsumerName,
-  type DomainName,
-  type ServerName,
-  type StreamKey,
-  type StreamName,
-} from '#domain/base/ids.ts';
+import { streamPlace, type AccountId, type DomainName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
 import { isToken } from '#domain/base/token.ts';
 import { domainOf, type ClusterFacts, type ServerFacts } from '#domain/cluster/facts/facts.ts';
-import { err, ok } from '#lib/result.ts';
+import { clientOver } from '#collect/jetstream/client.ts';
+import { ok } from '#lib/result.ts';
 import type { ApiRoute } from '#collect/access/account-access-probe.ts';
 import type { Ingest } from '#collect/intake/ingest.ts';
 import type { ShownConsumers } from '#collect/polls/stream-source.ts';
 import type { PollBudget, PollCost } from '#collect/rounds/budget.ts';
 import { apiCost, consumerTraffic, trafficOf } from './api-cost.ts';
 import { expectedEcho, type EchoGuard } from './echo-guard.ts';
-import { askApi, consumerPages } from './list-pages.ts';
+import { consumerPages } from './list-pages.ts';
 
 export interface ConsumerLookupsDeps {
   readonly clock: Clock;
@@ -52,24 +45,18 @@ export class ConsumerLookups {
     const request = `${route?.prefix.join('.') ?? ''} ${stream} ${name === undefined ? 'list' : 'info'}`;
     if (!route || host === null || this.#denied.has(request) || ![place.name, name ?? '_'].every(isToken)) return null;
     const askedAt = clock.now();
-    const pages = await (name === undefined ? consumerPages(route, place.name) : consumerInfo(route, place.name, name));
+    const client = clientOver(route);
+    const pages = await (name === undefined
+      ? consumerPages(client, place.name)
+      : client.request(['CONSUMER', 'INFO', place.name, name], '', { read: (payload) => ok([payload]) }));
     if (!pages.ok) {
-      if (pages.error === 'denied') this.#denied.add(request);
+      if (pages.error.kind === 'denied') this.#denied.add(request);
       return null;
     }
     const entry = { askedAt, at: clock.now(), stream, host, consumer: name ?? null, pages: pages.value };
     const { observations } = take({ kind: 'lookup', ...entry }, false);
     return observations.length === 0 ? null : apiCost(budget, trafficOf(pages.value));
   }
-}
-
-async function consumerInfo(
-  route: Pick<ApiRoute, 'transport' | 'prefix'>,
-  stream: StreamName,
-  name: ConsumerName,
-): ReturnType<typeof consumerPages> {
-  const answer = await askApi(route, ['CONSUMER', 'INFO', stream, name]);
-  return answer.ok ? ok([answer.value.payload]) : err(answer.error.code);
 }
 
 /** Any server that has reported the stream. */

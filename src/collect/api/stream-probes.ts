@@ -3,10 +3,10 @@ import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { isToken } from '#domain/base/token.ts';
 import { contactStatus } from '#domain/cluster/raft/replica-status.ts';
 import type { ReportedStream } from '#domain/replies/jsz.ts';
+import { clientOver, undecoded } from '#collect/jetstream/client.ts';
 import { listedStreamInfo } from '#wire/listed.ts';
 import { apiCost, trafficOf } from './api-cost.ts';
 import type { ConsumerLookupsDeps } from './consumer-lookups.ts';
-import { askApi } from './list-pages.ts';
 
 /** A stream without a leader does not reply, and the read of its account waits for this long. */
 const deadlineMs = 750;
@@ -39,13 +39,13 @@ export class StreamProbes {
     // The read that this would save has no echo.
     const route = echo.isStored(account) ? null : apiRoute(account, domain);
     if (route === null || this.#denied.has(stream) || !isToken(name)) return null;
-    const answer = await askApi(route, ['STREAM', 'INFO', name], '', deadlineMs);
+    const answer = await clientOver(route).request(['STREAM', 'INFO', name], '', undecoded, deadlineMs);
     if (!answer.ok) {
-      if (answer.error.code === 'denied') this.#denied.add(stream);
+      if (answer.error.kind === 'denied') this.#denied.add(stream);
       return null;
     }
-    budget.charge(apiCost(budget, trafficOf([answer.value.payload])));
-    const info = listedStreamInfo(answer.value.payload);
+    budget.charge(apiCost(budget, trafficOf([answer.value])));
+    const info = listedStreamInfo(answer.value);
     return info?.kind === 'reported' ? restingPart(info.detail) : null;
   }
 }

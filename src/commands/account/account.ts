@@ -1,17 +1,14 @@
+import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { notFound } from '#collect/jetstream/errors.ts';
 import type { AccountQueries } from '#contract/contract.ts';
-import { streamPlace } from '#domain/base/ids.ts';
-import type { DurationMs } from '#domain/base/time.ts';
+import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.ts';
 import { err, ok } from '#lib/result.ts';
-import type { Family } from '#wire/decoded.ts';
-import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '#wire/ops/account.ts';
+import { accountLimitsReply, consumerListPage, streamListPage } from '#wire/ops/account.ts';
+import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { requestApi, type ApiAddress, type Queried } from './api-request.ts';
+import { accountClient, streamClient } from '#commands/stream-client.ts';
 
-/**
- * Servers wait 4 s for unresponsive leaders and then list them as missing (ms).
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L9073
- */
-const listDeadline: DurationMs = 6_000;
 /**
  * Maximum pages of 256 to read. An account with more is listed only in part.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L454
@@ -25,7 +22,7 @@ export async function accountStreams(
   place: Args<'accountStreams'>,
   signal: AbortSignal,
 ): Queried<AccountQueries['accountStreams']['value']> {
-  const read = await pages(deps, place, ['STREAM', 'LIST'], streamListPage, signal);
+  const read = await accountClient(deps, place).list(['STREAM', 'LIST'], streamListPage, { signal, maxPages });
   if (!read.ok) return read;
   const { items, total, complete } = read.value;
   return ok({ streams: items, total, complete });
@@ -35,7 +32,7 @@ export function accountLimits(
   deps: PipelineDeps,
   place: Args<'accountLimits'>,
 ): Queried<AccountQueries['accountLimits']['value']> {
-  return requestApi(deps, place, ['INFO'], '', accountLimitsReply);
+  return accountClient(deps, place).request(['INFO'], '', accountLimitsReply);
 }
 
 export async function streamConsumers(
@@ -43,34 +40,23 @@ export async function streamConsumers(
   { stream }: Args<'streamConsumers'>,
   signal: AbortSignal,
 ): Queried<AccountQueries['streamConsumers']['value']> {
-  const place = streamPlace(stream);
-  const read = await pages(deps, place, ['CONSUMER', 'LIST', place.name], consumerListPage, signal);
+  const read = await streamClient(deps, streamPlace(stream)).consumers(consumerListPage, { signal, maxPages });
   if (!read.ok) return read;
   const { items, complete } = read.value;
   return ok({ consumers: items.filter(({ config }) => !config.direct && !config.sourcing), complete });
 }
 
-/** Reads pages sequentially, because the list has no other order that stays stable while it is read. */
-export async function pages<Item>(
+/** `null`: the stream has no such consumer. */
+export function findConsumer(deps: PipelineDeps, key: ConsumerKey): Queried<ConsumerInfoResult | null> {
+  const { stream, name } = consumerPlace(key);
+  return streamClient(deps, streamPlace(stream)).findConsumer(name, consumerInfoReply);
+}
+
+export async function consumerDetail(
   deps: PipelineDeps,
-  place: ApiAddress,
-  tokens: readonly string[],
-  family: Family<Page<Item>>,
-  signal: AbortSignal,
-): Queried<{ items: readonly Item[]; total: number; complete: boolean }> {
-  const items: Item[] = [];
-  let missing = 0;
-  let total = 0;
-  for (let page = 0, offset = 0; page < maxPages; page += 1) {
-    if (signal.aborted) return err({ kind: 'aborted' });
-    const answer = await requestApi(deps, place, tokens, JSON.stringify({ offset }), family, listDeadline);
-    if (!answer.ok) return answer;
-    items.push(...answer.value.items);
-    missing += answer.value.missing;
-    offset += answer.value.limit;
-    // A page past the end, after a concurrent deletion, reports no total.
-    total = Math.max(answer.value.total, items.length + missing);
-    if (offset >= total) return ok({ items, total, complete: missing === 0 });
-  }
-  return ok({ items, total, complete: false });
+  { consumer }: Args<'consumerDetail'>,
+): Queried<ConsumerInfoResult> {
+  const found = await findConsumer(deps, consumer);
+  if (!found.ok) return found;
+  return found.value === null ? err(notFound('consumer')) : ok(found.value);
 }

@@ -12,12 +12,14 @@ import {
 } from '#domain/account/consume.ts';
 import { consumerPlace, streamPlace } from '#domain/base/ids.ts';
 import { serverMs, type DurationMs } from '#domain/base/time.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { failureOf } from '#collect/jetstream/errors.ts';
 import { err, ok } from '#lib/result.ts';
-import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '#transport/account-client.ts';
+import { subjectOf, type PulledMessage, type PullEnd } from '#transport/account-client.ts';
 import type { Subject } from '#transport/subject.ts';
 import type { Transport } from '#transport/transport.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { failureOf, type Queried } from './api-request.ts';
+import { admit, nothingToCheck, type Sender } from '#commands/interlock/interlock.ts';
 import { clientFailure, ownConnection } from './own-connection.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 
@@ -51,7 +53,16 @@ export async function fetchNext(
     wait: Math.min(Math.max(0, wait), maxFetchWaitSeconds * 1000),
     group,
   };
-  const fetched = await pullInSteps(deps.senders.reaching(account), deps.clock, to, limited, signal);
+  const admitted = await admit(deps, [stream], nothingToCheck);
+  if (!admitted.ok) return admitted;
+  const fetched = await pullInSteps(
+    admitted.value.sender,
+    deps.senders.reaching(account),
+    deps.clock,
+    to,
+    limited,
+    signal,
+  );
   return fetched.ok ? ok({ ...fetched.value, canSettle: own !== null }) : fetched;
 }
 
@@ -60,6 +71,7 @@ export async function fetchNext(
  * its final status ahead of the messages, which then count as delivered and never arrive.
  */
 async function pullInSteps(
+  sender: Sender,
   transport: Transport,
   clock: PipelineDeps['clock'],
   subject: Subject,
@@ -77,7 +89,7 @@ async function pullInSteps(
       expiresMs: Math.max(0, Math.min(wait, Math.round(until - clock.now()))),
       ...(group && { group: { group: group.name, ...(pin !== null && { id: pin }) } }),
     };
-    const pulled = await pull(transport, clock, request, signal);
+    const pulled = await sender.pull(transport, clock, request, signal);
     if (!pulled.ok && (deliveries.length === 0 || signal.aborted)) return err(failureOf(pulled.error));
     if (!pulled.ok) return ok({ deliveries, pin, end: 'connectionLost', text: '' });
     const { messages, end } = pulled.value;
@@ -103,7 +115,15 @@ export async function settle(deps: PipelineDeps, args: AckArgs): Queried<null> {
   const to = isAckSubjectOf(args.consumer, args.reply) ? subjectOf(args.reply) : null;
   if (to === null) return err({ kind: 'unsendable' });
   const body = new TextEncoder().encode(ackBody(args.verdict));
-  const answer = await sendOnce(transport.value, deps.clock, { subject: to, body, headers: [] }, settleDeadline);
+  // It ends a fetch, which a run that has begun since must not turn into a second delivery.
+  const admitted = await admit(deps, [], nothingToCheck);
+  if (!admitted.ok) return admitted;
+  const answer = await admitted.value.sender.sendOnce(
+    transport.value,
+    deps.clock,
+    { subject: to, body, headers: [] },
+    settleDeadline,
+  );
   return answer.ok ? ok(null) : err(clientFailure(answer.error));
 }
 

@@ -3,10 +3,10 @@ import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { conclaveClientName } from '#domain/cluster/model/client-list.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { waitUntil } from '#lib/waiting.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import type { Queried } from './api-request.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 
 /** A body is held about this often on its way: as received, decoded, encoded and compressed. */
@@ -85,18 +85,19 @@ export async function readBatch<Value>(
 function budgeted<Args extends ContentSource, Value, Asker extends ContentAsker>(
   handler: (deps: PipelineDeps, args: Args, signal: AbortSignal, page: Asker) => Queried<Value>,
   bytesOf: (args: Args, maxPayload: number) => number,
-  patience: DurationMs,
+  timeout: DurationMs,
 ): typeof handler {
   return async (deps, args, signal, page) => {
     if (deps.contents === undefined) return handler(deps, args, signal, page);
     const bytes = memoryFor(bytesOf(args, deps.senders.reaching(accountOf(args)).link?.maxPayload ?? 0));
     const lease = leaseFor(deps, page, args);
     try {
-      let refusal = lease.grow(bytes);
-      for (let waited = 0; refusal !== null && waited < patience && !signal.aborted; waited += turn.lookEvery) {
-        await sleep(deps.clock, turn.lookEvery);
-        refusal = lease.grow(bytes);
-      }
+      const wait = { clock: deps.clock, signal, timeout: timeout, pause: turn.lookEvery };
+      const refusal = await waitUntil(
+        wait,
+        () => lease.grow(bytes),
+        (refused) => refused === null,
+      );
       const apart = refusal === null ? await overContentLink(deps, args) : err(refusal);
       return apart.ok ? await handler(apart.value, args, signal, page) : apart;
     } finally {

@@ -1,11 +1,11 @@
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import { failureOf } from '#collect/jetstream/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { BucketAddress, StoreFault } from '#transport/account-stores.ts';
 import type { Transport } from '#transport/transport.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { failureOf } from './api-request.ts';
 
 /** The account's own connection. */
 export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Transport, AccountQueryFailure> {

@@ -1,3 +1,4 @@
+import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries, AccountQueryName, AccountQueryRequest } from '#contract/contract.ts';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
@@ -5,11 +6,10 @@ import { streamPlace } from '#domain/base/ids.ts';
 import { streamDetailReply } from '#wire/ops/stream-detail.ts';
 import { runOperation } from '#commands/audit/run-operation.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { accountLimits, accountStreams, streamConsumers } from './account.ts';
-import { requestStreamInfo, type Queried } from './api-request.ts';
+import { streamClient } from '#commands/stream-client.ts';
+import { accountLimits, accountStreams, consumerDetail, streamConsumers } from './account.ts';
 import { readBackup } from '#commands/backups/backup-file.ts';
 import { fetchNext, settle } from './consume.ts';
-import { requestConsumerInfo } from './consumer.ts';
 import { readsContents, writesContents, type QueryHandler } from './content-access.ts';
 import { deleted } from '#commands/messages/deleted.ts';
 import { readJob, startJob, stopJob } from './job-ops.ts';
@@ -33,11 +33,11 @@ type QueryHandlers = {
 };
 
 const handlers: QueryHandlers = {
-  streamConfig: (deps, { stream }) => requestStreamInfo(deps, streamPlace(stream), streamDetailReply),
+  streamConfig: (deps, { stream }) => streamClient(deps, streamPlace(stream)).info(streamDetailReply),
   accountStreams,
   accountLimits,
   streamConsumers,
-  consumerDetail: (deps, { consumer }) => requestConsumerInfo(deps, consumer),
+  consumerDetail,
   publish: writesContents(publish, ({ publication: { body, headers } }) => body.length + headers.join().length),
   rollupPlan: planRollup,
   request: readsContents(request, 0),
@@ -79,7 +79,7 @@ export function runAccountQuery(
     name: `query:${name}`,
     args,
     page,
-    run: () => handler(deps, args, signal, page),
+    run: (audited) => handler(audited, args, signal, page),
     refuse: (reason): AccountQueryFailure => ({ kind: 'notSent', reason }),
   });
 }

@@ -165,7 +165,7 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
       ['Nats-Schedule-Target', 'DUE.target'],
     ]);
     const { basis } = await client.value('rollupPlan', { stream, ...schedule });
-    await client.value('publish', { stream, publication: schedule, rollupBasis: basis });
+    await client.value('publish', { stream, publication: schedule, rollup: { basis: basis, atMost: null } });
     const one = await client.ask('publish', { stream, publication: publicationTo('DUE.3') });
     const job = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject: 'DUE.{{n}}' } });
 
@@ -174,7 +174,7 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     const error = { reason: 'wouldCancelSchedule' };
     expect(one).toMatchObject({ error });
     expect(job).toMatchObject({ end: { failure: error }, report: { sent: 2 } });
-    await client.value('publish', { stream, publication: schedule, rollupBasis: basis });
+    await client.value('publish', { stream, publication: schedule, rollup: { basis: basis, atMost: null } });
     await world.api('STREAM.DELETE.DUE');
   });
 
@@ -208,14 +208,16 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
       const { subject, headers } = publication;
       const error = { reason: 'rollupUnconfirmed' };
       expect(await ask('publish', { stream, publication })).toMatchObject({ error });
-      expect(await ask('publish', { stream, publication, rollupBasis: 'of another stream' })).toMatchObject({ error });
+      expect(
+        await ask('publish', { stream, publication, rollup: { basis: 'of another stream', atMost: null } }),
+      ).toMatchObject({ error });
       const job = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject, headers } });
       expect(job.end).toMatchObject({ failure: error });
       expect(await world.messagesIn('ROLL')).toBe(before);
 
       const plan = await value('rollupPlan', { stream, subject, headers });
       expect(plan).toMatchObject({ messages: purged, of: before });
-      await value('publish', { stream, publication, rollupBasis: plan.basis });
+      await value('publish', { stream, publication, rollup: { basis: plan.basis, atMost: null } });
       await expect.poll(() => world.messagesIn('ROLL')).toBe(after);
       const entries = await page.watch('audit').until((rows) => rows.at(-1)?.end != null, 'the outcome');
       expect(entries.at(-1)).toMatchObject({ command: { kind: 'rollup' }, end: { tally: { purged } } });
@@ -233,7 +235,9 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     ]);
     expect(await ask('publish', { stream, publication })).toMatchObject({ error: { reason: 'rollupUnconfirmed' } });
     const { basis } = await value('rollupPlan', { stream, ...publication });
-    expect(await value('publish', { stream, publication, rollupBasis: basis })).toMatchObject({ purged: 3 });
+    expect(await value('publish', { stream, publication, rollup: { basis: basis, atMost: null } })).toMatchObject({
+      purged: 3,
+    });
     await expect.poll(() => world.messagesIn('LATER')).toBe(1);
   });
 });

@@ -1,8 +1,8 @@
 import type { OperationEnding } from '#contract/audit-rule.ts';
 import type { AuditEntry, AuditRefusal } from '#domain/actions/audit/entry.ts';
 import { natureOf, type AuditedOperation } from '#domain/actions/audit/operation.ts';
-import { keep, newId, publish } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { keep, newId, publish } from '#commands/interlock/audited.ts';
 
 /** An entry whose outcome is still to come. */
 export interface OpenEntry {

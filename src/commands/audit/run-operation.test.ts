@@ -28,7 +28,7 @@ function session(trouble: Trouble, policy: AuditPolicy = 'required') {
     return Promise.resolve(replyOf({ stream: 'AUDIT', seq: 1 }));
   };
   const audit = { target: { subject: 'audit', policy }, cluster: () => 'C', actor: () => ({ user: 'ann' }), keep };
-  const deps = { clock, audit, senders: { change } } as unknown as PipelineDeps;
+  const deps = { clock, audit, senders: { sendChange: change } } as unknown as PipelineDeps;
   const closing = new AbortController();
   const page = { closed: closing.signal, service: null };
   const ask = (name: Operation, args: unknown, response: Result<unknown, AccountQueryFailure> = ok(null)) =>

@@ -16,13 +16,14 @@ import type { FileSink, SinkFault } from '#domain/base/files.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isHeld } from '#domain/handovers/consumers.ts';
-import { err, ok, type Result } from '#lib/result.ts';
+import { apiSubject } from '#collect/jetstream/client.ts';
+import { failureOf, refusalOf } from '#collect/jetstream/errors.ts';
+import { ok, type Result } from '#lib/result.ts';
 import { receiveSnapshot, type SnapshotFault } from '#transport/account-snapshot.ts';
-import { isToken, subject as build, type Subject } from '#transport/subject.ts';
+import { subject as build, type Subject } from '#transport/subject.ts';
 import type { Transport } from '#transport/transport.ts';
 import { snapshotReply, type SnapshotResponse } from '#wire/ops/backup.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { failureOf, refusalOf } from '#commands/account/api-request.ts';
 import { withSink } from '#commands/account/file-sink.ts';
 import type { JobStarter } from '#commands/account/jobs.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
@@ -47,10 +48,8 @@ export function backupJob(
   const { account, domain, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
-  const prefix = deps.apiPrefix(account, domain);
-  if (prefix === null) return err({ kind: 'noAccess' });
-  const tokens = [...prefix, 'STREAM', 'SNAPSHOT', name];
-  if (!tokens.every(isToken)) return err({ kind: 'unsendable' });
+  const tokens = apiSubject(deps.apiPrefix(account, domain), ['STREAM', 'SNAPSHOT', name]);
+  if (!tokens.ok) return tokens;
   return ok(({ signal, changed }) => {
     const backup = new Backup(backupName(name, new Date(deps.clock.now())), changed);
     return {
@@ -58,7 +57,7 @@ export function backupJob(
       run: () =>
         untilExpiry(transport.value, () =>
           withSink(page, { stream: args.stream, entry: null }, (sink) =>
-            backup.run(transport.value, deps.clock, build(...tokens), args, sink, signal),
+            backup.run(transport.value, deps.clock, build(...tokens.value), args, sink, signal),
           ),
         ),
       link: transport.value,

@@ -9,15 +9,16 @@ import {
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, ServerMs } from '#domain/base/time.ts';
+import { JetStreamClient, type Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { sleep, waitUntil } from '#lib/waiting.ts';
 import { successReply } from '#wire/ops/change.ts';
-import { streamNamesPage } from '#wire/stream-names.ts';
-import { runAudited } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { runAudited } from '#commands/interlock/audited.ts';
+import { admit, type Sender } from '#commands/interlock/interlock.ts';
+import { planNow } from '#commands/plan.ts';
 import { runPreflight } from '#commands/preflight.ts';
-import { planNow } from '#commands/run.ts';
-import { errorCodes, requestApi, type Queried } from '#commands/account/api-request.ts';
+import { nullIf, streamClient } from '#commands/stream-client.ts';
 import { isRestoring } from './restore-lock.ts';
 
 type Left = NonNullable<RestoreReport['left']>;
@@ -54,14 +55,8 @@ export async function removeRestoreLeftovers(
   const { config, holding } = command;
   const stream = restoredStream(command);
   const readStream = () => runPreflight(deps, { kind: 'streamAgainst', stream, config });
-  await sleep(deps.clock, hasAnswered ? afterError : givenUpAfter);
-  for (
-    let waited = 0;
-    waited < unresponsiveTimeout && (await readStream()).kind !== 'streamAgainst';
-    waited += pollInterval
-  ) {
-    await sleep(deps.clock, pollInterval);
-  }
+  await sleep(deps.clock, hasAnswered ? afterError : givenUpAfter, deps.signal);
+  await waitUntil(waitFor(deps), readStream, ({ kind }) => kind === 'streamAgainst');
   return remove(deps, stream, async () => {
     const preflight = await readStream();
     if (preflight.kind === 'streamAgainst' && preflight.comparison.present !== null) {
@@ -124,62 +119,57 @@ export async function freeRestoredName(
 }
 
 /**
- * Audited like any deletion, but sent outside the action pipeline, which would refuse a name that no server reports as
+ * Audited like any deletion, but not planned as one, which would refuse a name that no server reports as
  * a stream. `whose` checks what exists now. Auditing takes time, so it is called again right before sending.
  */
 async function remove(deps: PipelineDeps, stream: StreamKey, whose: () => Promise<'ours' | Left>): Promise<Left> {
   const found = await whose();
   if (found !== 'ours') return found;
   const plan = await planNow(deps, { kind: 'streamDelete', stream });
-  const { request } = plan;
-  if (request === null) return 'unknown';
-  const state: { left: Left } = { left: 'unknown' };
+  let left: Left = 'unknown';
   const startedAt = deps.clock.now();
-  await runAudited(deps, plan, async () => {
-    const still = await whose();
-    if (still !== 'ours') {
-      state.left = still;
+  await runAudited(deps, plan, async (audited) => {
+    const admitted = await admit(audited, [stream], async () => ok(await whose()));
+    const still = admitted.ok ? admitted.value.checked : 'unknown';
+    if (!admitted.ok || still !== 'ours') {
+      left = still === 'ours' ? 'unknown' : still;
       return { kind: 'aborted', reason: 'planChanged' };
     }
-    const answer = await deps.senders.change(request, deleteDeadline);
-    const reply = answer.ok ? successReply.read(answer.value.payload) : null;
-    if (reply?.ok === true) state.left = 'removed';
-    else if (reply?.error.kind === 'refused')
-      state.left = reply.error.refusal.errorCode === errorCodes.streamNotFound ? 'nothing' : 'there';
-    // 2.10 frees the name, but no server responds.
-    else state.left = await isFree(deps, stream);
-    const tookMs = deps.clock.now() - startedAt;
-    const isGone = state.left === 'removed' || state.left === 'nothing';
-    return isGone
-      ? { kind: 'verified', result: { kind: 'deleted' }, tookMs }
+    left = await deleteStream(deps, admitted.value.sender, stream);
+    return left === 'removed' || left === 'nothing'
+      ? { kind: 'verified', result: { kind: 'deleted' }, tookMs: deps.clock.now() - startedAt }
       : { kind: 'notVerified', reason: 'timeout' };
   });
-  return state.left;
-}
-
-/** Polls the account's stream names until this one is gone. */
-async function isFree(deps: PipelineDeps, stream: StreamKey): Promise<Left> {
-  let left: Left = 'unknown';
-  for (let waited = 0; waited < unresponsiveTimeout; waited += pollInterval) {
-    const isThere = await isNamed(deps, stream);
-    if (isThere === false) return 'removed';
-    if (isThere === true) left = 'there';
-    await sleep(deps.clock, pollInterval);
-  }
   return left;
 }
 
+async function deleteStream(deps: PipelineDeps, sender: Sender, stream: StreamKey): Promise<Left> {
+  const place = streamPlace(stream);
+  const client = new JetStreamClient(sender.channel(place));
+  const deleted = nullIf(
+    await client.request(['STREAM', 'DELETE', place.name], '', successReply, deleteDeadline),
+    'streamNotFound',
+  );
+  if (deleted.ok) return deleted.value === null ? 'nothing' : 'removed';
+  if (deleted.error.kind === 'refused') return 'there';
+  // 2.10 frees the name, but no server responds.
+  const isThere = await waitUntil(
+    waitFor(deps),
+    () => isNamed(deps, stream),
+    (named) => named === false,
+  );
+  return isThere === null ? 'unknown' : isThere ? 'there' : 'removed';
+}
+
+const waitFor = ({ clock, signal }: PipelineDeps) => ({
+  clock,
+  signal,
+  timeout: unresponsiveTimeout,
+  pause: pollInterval,
+});
+
 /** `null`: unknown. */
 async function isNamed(deps: PipelineDeps, stream: StreamKey): Promise<boolean | null> {
-  const place = streamPlace(stream);
-  for (let offset = 0; ;) {
-    const page = await requestApi(deps, place, ['STREAM', 'NAMES'], JSON.stringify({ offset }), streamNamesPage);
-    if (!page.ok) return null;
-    const { names, total } = page.value;
-    if (names.includes(place.name)) return true;
-    offset += names.length;
-    if (offset >= total) return false;
-    // Fewer names than the reported total.
-    if (names.length === 0) return null;
-  }
+  const named = await streamClient(deps, streamPlace(stream)).isNamed();
+  return named.ok ? named.value : null;
 }

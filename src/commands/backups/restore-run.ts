@@ -3,24 +3,25 @@ import type { BackupFault, ChosenFile, RestoreReport } from '#domain/backups/bac
 import type { RestoreCommand } from '#domain/backups/restore-draft.ts';
 import { restoredStream } from '#domain/backups/restore-leftovers.ts';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
-import type { ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import type { StreamTotals } from '#domain/actions/commands/stream-totals.ts';
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import type { FileSource } from '#domain/base/files.ts';
-import { removesUnconfirmed } from '#domain/base/removal.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { uploadRestoreData, type RestoreUploadFault } from '#transport/account-restore.ts';
+import type { RestoreUploadFault } from '#transport/account-restore.ts';
 import type { Transport } from '#transport/transport.ts';
 import { restoreReply } from '#wire/ops/backup.ts';
 import { streamReply } from '#wire/ops/change.ts';
 import { streamInfoReply } from '#wire/ops/stream-info.ts';
-import { runAudited } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import type { AdmittedAction } from '#commands/interlock/action.ts';
+import { runAudited } from '#commands/interlock/audited.ts';
+import { planNow } from '#commands/plan.ts';
 import { serverTime } from '#commands/preflight.ts';
-import { failed, outcomeIfUnsent, planNow, runCommand } from '#commands/run.ts';
-import { requestStreamInfo } from '#commands/account/api-request.ts';
+import { failed, outcomeIfUnsent, runCommand } from '#commands/run.ts';
+import { streamClient } from '#commands/stream-client.ts';
 import { checkData, openBackup, type BackupFile } from './backup-file.ts';
 import { removeRestoreLeftovers } from './restore-leftovers.ts';
 import { whileRestoring } from './restore-lock.ts';
@@ -102,20 +103,16 @@ export class RestoreRun {
   /** Goes through the action pipeline: replanned, audited, sent once, verified. */
   async #send(confirmed: ConfirmedPlan, data: FileSource, refusal: () => RefusalReason | null): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
-    return runAudited(this.deps, await planNow(this.deps, confirmed.command), (sending) => {
-      const deliver = async (fresh: Plan): Promise<Outcome | null> => {
-        const reason = removesUnconfirmed(confirmed, fresh) ? 'removesMessages' : refusal();
-        if (reason !== null) return { kind: 'aborted', reason };
-        sending(fresh);
-        return this.#deliver(fresh, data);
-      };
-      return runCommand(this.deps, confirmed, isCancelled, deliver);
-    });
+    const deliver = async (admitted: AdmittedAction): Promise<Outcome | null> => {
+      const reason = refusal();
+      return reason === null ? this.#deliver(admitted, data) : { kind: 'aborted', reason };
+    };
+    const plan = await planNow(this.deps, confirmed.command);
+    return runAudited(this.deps, plan, (deps) => runCommand(deps, confirmed, isCancelled, deliver));
   }
 
-  async #deliver({ request }: Plan, data: FileSource): Promise<Outcome | null> {
-    if (request === null) return { kind: 'aborted', reason: 'unsendable' };
-    const answer = await this.deps.senders.change(request, replyDeadline);
+  async #deliver({ send, sender }: AdmittedAction, data: FileSource): Promise<Outcome | null> {
+    const answer = await send(replyDeadline);
     if (!answer.ok) {
       const outcome = outcomeIfUnsent(answer.error);
       this.#isAccepted = outcome === null;
@@ -127,7 +124,7 @@ export class RestoreRun {
     this.#isAccepted = true;
     if (!reply.ok) return { kind: 'notVerified', reason: 'timeout' };
     this.#update({ stage: 'sending', bytes: 0, size: data.size });
-    const end = await uploadRestoreData(
+    const end = await sender.uploadRestoreData(
       this.order.transport,
       this.deps.clock,
       {
@@ -176,7 +173,7 @@ export class RestoreRun {
 
   async #found(): Promise<StreamTotals | null> {
     const place = streamPlace(this.#report.stream);
-    const info = await requestStreamInfo(this.deps, place, streamInfoReply);
+    const info = await streamClient(this.deps, place).info(streamInfoReply);
     if (!info.ok) return null;
     const { messages, firstSeq, lastSeq, consumers } = info.value.content;
     return { messages, firstSeq, lastSeq, consumers, bytes: info.value.stored.bytes };

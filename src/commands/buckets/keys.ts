@@ -1,3 +1,5 @@
+import { onlyMessage, reusesSequences } from '#domain/cluster/model/identity.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries } from '#contract/contract.ts';
 import { isKey, type KeyEntry } from '#domain/buckets/buckets.ts';
 import type { KeyArgs, KeyWriteArgs } from '#domain/account/client-queries.ts';
@@ -5,8 +7,7 @@ import { err, ok } from '#lib/result.ts';
 import { keyHistory as readHistory, withKeys, type StoredKey } from '#transport/account-keys.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { checkAcks } from '#commands/plan-facts.ts';
-import type { Queried } from '#commands/account/api-request.ts';
-import { mirrorRefusal } from './mirror-refusal.ts';
+import { admitWrite } from './admit-write.ts';
 import { keyRowOf } from './watched-keys.ts';
 import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
@@ -22,7 +23,7 @@ export async function keyHistory(
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
   const history = new BoundedHistory();
-  const read = await withKeys(transport, place, 'read', (keys) =>
+  const read = await withKeys(transport, place, (keys) =>
     readHistory(keys, key, (entry) => history.add(entry), { clock: deps.clock, signal }),
   );
   if (signal.aborted) return err({ kind: 'aborted' });
@@ -55,18 +56,21 @@ class BoundedHistory {
  */
 export async function keyWrite(
   deps: PipelineDeps,
-  { stream, key, write }: KeyWriteArgs,
+  { stream, key, write, seenAt }: KeyWriteArgs,
 ): Queried<AccountQueries['keyWrite']['value']> {
-  const acks = write.kind === 'put' ? null : await checkAcks(deps, stream);
-  if (acks?.ok === false) return acks;
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
-  const refusal = await mirrorRefusal(deps, stream);
-  if (refusal !== null) return err(refusal);
+  const admitted = await admitWrite(deps, stream, async ({ stored }) => {
+    // A bucket that is created again gives out the same revisions.
+    if (seenAt !== undefined && write.revision !== null && reusesSequences(onlyMessage(write.revision, seenAt), stored))
+      return err({ kind: 'notSent', reason: 'streamReplaced' });
+    return write.kind === 'put' ? ok(null) : checkAcks(deps, stream);
+  });
+  if (!admitted.ok) return admitted;
   const expected = write.revision === null ? {} : { previousSeq: Number(write.revision) };
-  const written = await withKeys(transport, place, 'change', async (keys) => {
+  const written = await admitted.value.sender.writeKeys(transport, place, async (keys) => {
     if (write.kind === 'put') return keys.put(key, write.value, expected);
     if (write.kind === 'delete') await keys.delete(key, expected);
     else await keys.purge(key, expected);

@@ -10,15 +10,16 @@ import type { BucketArgs } from '#domain/account/client-queries.ts';
 import { entryOf, isPlainToken } from '#domain/buckets/object-entry.ts';
 import type { Count } from '#domain/base/count.ts';
 import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import type { AccountQueries } from '#contract/contract.ts';
 import { err, ok } from '#lib/result.ts';
 import type { BucketAddress } from '#transport/account-stores.ts';
-import { listEntries, readEntry, replaceEntry } from '#transport/object-entries.ts';
+import { listEntries, readEntry } from '#transport/object-entries.ts';
 import type { Transport } from '#transport/transport.ts';
 import { objectInfo, type ObjectInfo } from '#wire/ops/object-info.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { clientFailure, ownBucket, writableObjectStore } from '#commands/account/own-connection.ts';
-import { mirrorRefusal } from './mirror-refusal.ts';
+import { admitWrite } from './admit-write.ts';
 
 /** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
 export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Queried<ObjectList> {
@@ -45,27 +46,36 @@ export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Qu
 /** Deletes an object and its chunks, if it is still at this revision. `null`: at any. */
 export async function objectDelete(
   deps: PipelineDeps,
-  { stream, entry, revision }: BucketArgs & { readonly entry: string; readonly revision: Count | null },
+  { stream, entry, revision, modified }: AccountQueries['objectDelete']['args'],
 ): Queried<null> {
   const bucket = writableObjectStore(deps, stream);
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
-  const refusal = await mirrorRefusal(deps, stream);
-  if (refusal !== null) return err(refusal);
-  const found = await entryAt(transport, place, entry);
-  if (!found.ok) return found;
-  if (found.value === null) return ok(null);
-  if (revision !== null && revision !== found.value.revision) return err({ kind: 'notSent', reason: 'objectChanged' });
-  const { object, nuid } = found.value;
+  const admitted = await admitWrite(deps, stream, () => entryAt(transport, place, entry));
+  if (!admitted.ok) return admitted;
+  const { sender, checked: found } = admitted.value;
+  if (found === null) return ok(null);
+  if (revision !== null && !isAsSeen(found, revision, modified))
+    return err({ kind: 'notSent', reason: 'objectChanged' });
+  const { object, nuid } = found;
   // The same format that clients write.
   const about = { name: object.name, description: object.description, bucket: place.bucket, nuid };
   const gone = { ...about, size: 0, chunks: 0, digest: '', mtime: object.modified, deleted: true };
   const body = new TextEncoder().encode(JSON.stringify(gone));
   // A link has no chunks, so purge a name that no chunk has.
-  const marker = { entry, body, revision: found.value.revision };
-  const deleted = await replaceEntry(transport, place, marker, nuid === '' ? 'none' : nuid);
+  const marker = { entry, body, revision: found.revision };
+  const deleted = await sender.replaceEntry(transport, place, marker, nuid === '' ? 'none' : nuid);
   return deleted.ok ? ok(null) : err(clientFailure(deleted.error));
+}
+
+/** A store that is created again gives out the same revisions, so the object's time must be the same too. */
+export function isAsSeen(
+  found: ObjectInfo & { readonly revision: number },
+  revision: Count,
+  modified: string | undefined,
+): boolean {
+  return found.revision === revision && found.object.modified === (modified ?? found.object.modified);
 }
 
 /** `null`: there is no such object, not even a deleted one. */

@@ -11,6 +11,7 @@ import {
 } from '#domain/buckets/orphaned-chunks.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { chunksSubject, listEntries } from '#transport/object-entries.ts';
 import { objectInfo } from '#wire/ops/object-info.ts';
@@ -18,8 +19,8 @@ import { storeSubjectsReply } from '#wire/ops/stream-content.ts';
 import { requestMessageHead } from '#commands/asset-preflight.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { serverTime } from '#commands/preflight.ts';
-import { isRefusal, requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
 import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
+import { streamClient } from '#commands/stream-client.ts';
 import { purgeChunks } from './purge-chunks.ts';
 
 /** Maximum uploads to measure at a time. The first and last chunk of each are read. */
@@ -70,7 +71,7 @@ async function find(deps: PipelineDeps, stream: StreamKey, restedFor: number): Q
   const at = streamPlace(stream);
   // List the chunks before the entries: an entry written in between refers to chunks that already exist.
   const body = JSON.stringify({ subjects_filter: chunksSubject(place.bucket, '*') });
-  const there = await requestStreamInfo(deps, at, storeSubjectsReply, body, listDeadline);
+  const there = await streamClient(deps, at).info(storeSubjectsReply, body, listDeadline);
   if (!there.ok) return there;
   const { subjects, total, created, hasUpstream: isCopy } = there.value;
   // A mirror or sourcing store receives no uploads. Its chunks arrive with their old timestamps, and their entries
@@ -98,15 +99,13 @@ async function find(deps: PipelineDeps, stream: StreamKey, restedFor: number): Q
   for (const [subject, count] of orphaned.slice(0, maxUploads)) {
     const first = await requestMessageHead(deps, at, JSON.stringify({ seq: 1, next_by_subj: subject }));
     const last = await requestMessageHead(deps, at, JSON.stringify({ last_by_subj: subject }));
-    if (first.ok && last.ok) {
-      const bytes = totalChunkBytes(Number(count), first.value.bytes, last.value.bytes);
-      const lastCame = serverMs(Date.parse(last.value.time));
-      measured.push({ subject, bytes, hasRested: isIdleLongEnough(lastCame, created, now, restedFor) });
-      continue;
-    }
+    if (!first.ok) return first;
+    if (!last.ok) return last;
     // Removed in the meantime by another client's clean-up.
-    const failure = first.ok ? last : first;
-    if (!failure.ok && !isRefusal(failure.error, 'messageNotFound')) return failure;
+    if (first.value === null || last.value === null) continue;
+    const bytes = totalChunkBytes(Number(count), first.value.bytes, last.value.bytes);
+    const lastCame = serverMs(Date.parse(last.value.time));
+    measured.push({ subject, bytes, hasRested: isIdleLongEnough(lastCame, created, now, restedFor) });
   }
   return ok({
     old: measured.filter(({ hasRested }) => hasRested),

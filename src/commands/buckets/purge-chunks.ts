@@ -2,11 +2,12 @@ import type { LeftoverChunks } from '#domain/buckets/buckets.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
 import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { sleep } from '#lib/waiting.ts';
+import { waitUntil } from '#lib/waiting.ts';
 import type { Transport } from '#transport/transport.ts';
-import { runAudited } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { planUnattended, runCommand } from '#commands/run.ts';
+import { runAudited } from '#commands/interlock/audited.ts';
+import { planUnattended } from '#commands/plan.ts';
+import { runCommand } from '#commands/run.ts';
 
 type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 
@@ -24,14 +25,13 @@ export async function cleanUpChunks(
   purge: ChunkPurgeCommand,
   isNamed: () => Promise<boolean | null>,
 ): Promise<LeftoverChunks | 'stored'> {
-  for (let waited = 0; waited < retryFor && !isClosed(transport); waited += retryInterval) {
+  const look = async () => {
+    if (transport.state === 'closed') return 'unknown';
     const named = await isNamed();
-    if (named === true) return 'stored';
-    const left = named === null ? null : await purgeChunks(deps, purge);
-    if (left !== null) return left;
-    await sleep(deps.clock, retryInterval);
-  }
-  return 'unknown';
+    return named === null ? null : named ? 'stored' : purgeChunks(deps, purge);
+  };
+  const wait = { clock: deps.clock, signal: deps.signal, timeout: retryFor, pause: retryInterval };
+  return (await waitUntil(wait, look, (left) => left !== null)) ?? 'unknown';
 }
 
 /** Purges through the action pipeline. `null`: not done or not verified, and worth retrying. */
@@ -39,7 +39,7 @@ export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand):
   const plan = await planUnattended(deps, purge);
   const { permit } = plan;
   if (permit.kind === 'refused') return refusedFor(permit.reason);
-  const outcome = await runAudited(deps, plan, () => runCommand(deps, plan));
+  const outcome = await runAudited(deps, plan, (audited) => runCommand(audited, plan));
   switch (outcome.kind) {
     case 'verified':
       return 'removed';
@@ -55,9 +55,4 @@ export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand):
 function refusedFor(reason: RefusalReason): LeftoverChunks | null {
   if (reason === 'unchanged') return 'nothing';
   return isTransientRefusal(reason) || reason === 'accountNotLive' || reason === 'notReported' ? null : 'there';
-}
-
-/** A separate function, so that TypeScript does not narrow the state from an earlier check. */
-function isClosed({ state }: Transport): boolean {
-  return state === 'closed';
 }

@@ -2,13 +2,12 @@ import type { BucketArgs, UploadArgs } from '#domain/account/client-queries.ts';
 import { entryOf } from '#domain/buckets/object-entry.ts';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import { ok, type Result } from '#lib/result.ts';
-import { putObject } from '#transport/account-objects.ts';
 import type { BucketAddress } from '#transport/account-stores.ts';
 import type { Transport } from '#transport/transport.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import type { JobStarter } from '#commands/account/jobs.ts';
-import { mirrorRefusal } from './mirror-refusal.ts';
-import { entryAt, readRow, rowOf, Transfer } from './objects.ts';
+import { admitWrite } from './admit-write.ts';
+import { entryAt, isAsSeen, readRow, rowOf, Transfer } from './objects.ts';
 import { clientFailure, writableObjectStore } from '#commands/account/own-connection.ts';
 import { cleanUpChunks } from './purge-chunks.ts';
 import { untilExpiry } from '#commands/account/until-expiry.ts';
@@ -32,25 +31,30 @@ async function upload(
   deps: PipelineDeps,
   transport: Transport,
   place: BucketAddress,
-  { stream, name, description, content, replaces }: BucketArgs & UploadArgs,
+  { stream, name, description, content, replaces, modified }: BucketArgs & UploadArgs,
   transfer: Transfer,
   signal: AbortSignal,
 ): Promise<AccountQueryFailure | 'done'> {
-  const refusal = await mirrorRefusal(deps, stream);
-  if (refusal !== null) return refusal;
   const entry = entryOf(name);
   // The old object's chunks are removed afterwards, so its entry must identify them unambiguously.
-  const before = await entryAt(transport, place, entry);
-  if (!before.ok) return before.error;
-  const revision = before.value?.revision ?? 0;
-  if (before.value?.deleted === false && replaces !== revision)
+  const admitted = await admitWrite(deps, stream, () => entryAt(transport, place, entry));
+  if (!admitted.ok) return admitted.error;
+  const { sender, checked: before } = admitted.value;
+  const revision = before?.revision ?? 0;
+  if (before?.deleted === false && (replaces === undefined || !isAsSeen(before, replaces, modified)))
     return { kind: 'notSent', reason: replaces === undefined ? 'replacementUnconfirmed' : 'objectChanged' };
   const begun = new Set<string>();
   const listener = {
     begun: (subject: string) => void begun.add(subject),
     acknowledged: (bytes: number) => transfer.at(bytes),
   };
-  const put = await putObject(transport, place, { entry, name, description, content, revision }, listener, signal);
+  const put = await sender.putObject(
+    transport,
+    place,
+    { entry, name, description, content, revision },
+    listener,
+    signal,
+  );
   if (put.ok) {
     transfer.done(readRow(entry, put.value), null);
     return 'done';

@@ -1,24 +1,27 @@
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import { add } from '#domain/base/count.ts';
-import { consumerKey, consumerName, streamPlace, type StreamAddress } from '#domain/base/ids.ts';
+import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { courierPrefix } from '#domain/cluster/verification/readers.ts';
 import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
-import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { SentAttempt, TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { failureOf } from '#collect/jetstream/errors.ts';
 import { isRecord } from '#lib/is-record.ts';
 import { ok } from '#lib/result.ts';
-import { nativeOf, publishOver } from '#transport/account-client.ts';
+import { nativeOf } from '#transport/account-client.ts';
 import { overhear } from '#transport/account-overhear.ts';
 import { anyTail, anyToken, subject, type Subject } from '#transport/subject.ts';
 import type { Transport, Unsubscribe } from '#transport/transport.ts';
-import { changeApi, failureOf, isRefusal, type Queried } from '#commands/account/api-request.ts';
-import { requestConsumerInfo } from '#commands/account/consumer.ts';
+import { streamReply } from '#wire/ops/change.ts';
+import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import type { Sender } from '#commands/interlock/interlock.ts';
+import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 /** If Conclave stops, a courier can tell for this long what has become of its message (ms). */
 const lifetime: DurationMs = 3_600_000;
-const createDeadline: DurationMs = 5000;
 
 /** What a worker has answered, or else what the courier's state tells. */
 export type CourierReport = 'processed' | 'failed' | 'unconfirmed' | 'undelivered' | 'outstanding' | 'missing';
@@ -30,10 +33,6 @@ export function courierNameOf({ id }: TrackedMessage, { at }: SentAttempt): stri
 /** The id of the message that a courier was made for. `NaN`: it is not the name of a courier. */
 export function messageIdOf(consumer: string): number {
   return consumer.startsWith(courierPrefix) ? parseInt(consumer.slice(courierPrefix.length), 10) : NaN;
-}
-
-export function removeCourier(deps: PipelineDeps, place: StreamAddress, name: string): Queried<null> {
-  return changeApi(deps, place, ['CONSUMER', 'DELETE', place.name, name], '');
 }
 
 /**
@@ -49,6 +48,7 @@ export class Courier {
   isOverheard = false;
   readonly #name: string;
   readonly #place: StreamAddress;
+  readonly #consumer: ReturnType<typeof temporaryConsumer>;
   readonly #undo: Unsubscribe[] = [];
 
   constructor(
@@ -58,6 +58,7 @@ export class Courier {
   ) {
     this.#name = courierNameOf(message, attempt);
     this.#place = streamPlace(attempt.via);
+    this.#consumer = temporaryConsumer(deps, this.#place, this.#name);
     this.activeAt = attempt.at;
   }
 
@@ -80,13 +81,12 @@ export class Courier {
     }
   }
 
-  create(storedSubject: string, { headersOnly }: ConsumerConfig): Queried<null> {
+  create(storedSubject: string, { headersOnly }: ConsumerConfig): Queried<unknown> {
     const { via, after } = this.attempt;
     const stream = this.deps.model()?.streams.get(via);
     const limits = stream?.config?.other['consumer_limits'];
     const limit = isRecord(limits) ? Number(limits['inactive_threshold']) : 0;
     const config = {
-      name: this.#name,
       description: 'Conclave is delivering a failed message again',
       deliver_policy: 'by_start_sequence',
       opt_start_seq: add(after, 1),
@@ -97,26 +97,26 @@ export class Courier {
       num_replicas: stream?.configuredReplicas ?? 0,
       inactive_threshold: Math.min(lifetime * 1_000_000, limit || Infinity),
     };
-    const body = jsonText({ stream_name: this.#place.name, config });
-    return changeApi(this.deps, this.#place, this.#tokens('CREATE'), body, createDeadline);
+    return this.#consumer.create(config, streamReply);
   }
 
   /** Returns why the pull was not sent, or `null`. */
-  deliver(transport: Transport, inbox: Subject): AccountQueryFailure | null {
-    const api = this.deps.apiPrefix(this.#place.account, this.#place.domain);
+  deliver(sender: Sender, transport: Transport, inbox: Subject): AccountQueryFailure | null {
+    const to = this.#consumer.pullSubject();
     const link = nativeOf(transport);
-    if (api === null || !link.ok) return { kind: 'notLive' };
+    if (!to.ok || !link.ok) return { kind: 'notLive' };
     const body = new TextEncoder().encode('{"batch":1,"no_wait":true}');
-    const pull = { subject: subject(...api, ...this.#tokens('MSG', 'NEXT')), body, headers: [] };
+    const pull = { subject: subject(...to.value), body, headers: [] };
     this.activeAt = this.deps.clock.now();
     this.isOverheard = this.#undo.length > 0;
-    const error = publishOver(transport, link.value, pull, inbox);
+    const error = sender.publishOver(transport, link.value, pull, inbox);
     return error && failureOf(error);
   }
 
   async report(): Queried<CourierReport> {
-    const info = await requestConsumerInfo(this.deps, consumerKey(this.attempt.via, consumerName(this.#name)));
-    if (!info.ok) return isRefusal(info.error, 'consumerNotFound') ? ok('missing') : info;
+    const info = await streamClient(this.deps, this.#place).findConsumer(this.#name, consumerInfoReply);
+    if (!info.ok) return info;
+    if (info.value === null) return ok('missing');
     const { delivered, ackPending } = info.value.facts;
     if (delivered.consumerSeq === 0) return ok('undelivered');
     // A message that is terminated leaves the same state as one that is acknowledged.
@@ -127,11 +127,7 @@ export class Courier {
     for (const undo of this.#undo.splice(0)) undo();
   }
 
-  remove(): Queried<null> {
-    return removeCourier(this.deps, this.#place, this.#name);
-  }
-
-  #tokens(...verb: readonly string[]): readonly string[] {
-    return ['CONSUMER', ...verb, this.#place.name, this.#name];
+  remove(): Queried<unknown> {
+    return this.#consumer.delete();
   }
 }

@@ -7,6 +7,7 @@ import type { Subject } from '#transport/subject.ts';
 import type { Transport } from '#transport/transport.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import type { Sender } from '#commands/interlock/interlock.ts';
 import { Courier, type CourierReport } from './courier.ts';
 import { hireCouriers, type DirectDelivery } from './hire-couriers.ts';
 import { note, noteUnsent, type RunContext } from './run-context.ts';
@@ -24,6 +25,7 @@ const maxSilence: DurationMs = 30_000;
 /** Delivers messages to their workers, and waits for what those answer. */
 export async function deliverDirectly(
   context: RunContext,
+  sender: Sender,
   watch: WorkerWatch,
   deliveries: readonly DirectDelivery[],
 ): Promise<ResendTrouble | null> {
@@ -49,7 +51,7 @@ export async function deliverDirectly(
   answers.listenTo(couriers.value);
   for (const courier of couriers.value) {
     const inbox = inboxes.get(courier.message);
-    trouble ??= inbox ? courier.deliver(transport.value, inbox) : { kind: 'workerGone' };
+    trouble ??= inbox ? courier.deliver(sender, transport.value, inbox) : { kind: 'workerGone' };
     if (trouble === null) answers.await(courier);
     else noteUnsent(context, courier.message, 'queued');
   }

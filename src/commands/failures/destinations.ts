@@ -13,9 +13,8 @@ import { compareNames } from '#lib/compare-names.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { consumerStatePage } from '#wire/ops/account.ts';
 import { streamDetailReply } from '#wire/ops/stream-detail.ts';
-import { pages } from '#commands/account/account.ts';
-import { requestStreamInfo } from '#commands/account/api-request.ts';
 import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 /** How long a stream's consumers are taken to be the same (ms). */
 const maxAge: DurationMs = 2000;
@@ -66,11 +65,8 @@ export class Destinations {
 
   async #read(stream: StreamKey): Promise<Result<PublishDestination, ResendTrouble>> {
     const { deps, host } = this;
-    const place = streamPlace(stream);
-    const [info, listed] = await Promise.all([
-      requestStreamInfo(deps, place, streamDetailReply),
-      pages(deps, place, ['CONSUMER', 'LIST', place.name], consumerStatePage, new AbortController().signal),
-    ]);
+    const client = streamClient(deps, streamPlace(stream));
+    const [info, listed] = await Promise.all([client.info(streamDetailReply), client.consumers(consumerStatePage)]);
     if (!info.ok) return info;
     if (!listed.ok) return listed;
     if (!listed.value.complete) return err({ kind: 'consumersUnknown' });

@@ -14,9 +14,9 @@ import {
   type TrackedMessage,
 } from '#domain/failures/tracked-message.ts';
 import { sequencesBefore } from '#domain/messages/reading/message-search.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { readBatch, type ContentAsker } from '#commands/account/content-access.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { batchBytes, leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';

@@ -1,15 +1,15 @@
 import { add, approximate, compare, min, subtract, type Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { processSince } from '#domain/cluster/model/identity.ts';
 import { copyIdOf, headerValue } from '#domain/failures/copy-headers.ts';
 import { isSent, type SentAttempt, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { groupedOnce } from '#lib/grouped-once.ts';
 import { err, ok } from '#lib/result.ts';
 import { streamDetailReply } from '#wire/ops/stream-detail.ts';
-import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
-import type { PipelineDeps } from '#commands/deps.ts';
 import { batchBytes, leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';
+import { streamClient } from '#commands/stream-client.ts';
 import { note, type RunContext } from './run-context.ts';
 
 /**
@@ -32,26 +32,21 @@ export async function findCopies(context: RunContext, messages: readonly Tracked
   for (const via of new Set(doubted.map(({ attempt }) => attempt.via))) {
     const place = streamPlace(via);
     await context.deps.read({ kind: 'account', account: place.account, stream: place.name });
-    const info = await requestStreamInfo(context.deps, place, streamDetailReply);
+    const info = await streamClient(context.deps, place).info(streamDetailReply);
     if (!info.ok) return info;
-    const since = remembersIdsSince(context.deps, via, info.value.config);
-    if (since === null) return err({ kind: 'silent' });
-    const forgotten = doubted.filter(({ attempt }) => attempt.via === via && attempt.at < since);
+    const model = context.deps.model();
+    const leadership = model?.streams.get(via)?.group.leadership;
+    if (leadership?.kind !== 'led') return err({ kind: 'silent' });
+    const since = context.deps.clock.now() - approximate(info.value.config.duplicateWindow) / 1_000_000 + windowMargin;
+    // A server that restarts forgets the ids of the messages that it no longer stores.
+    const isForgotten = ({ at }: SentAttempt) =>
+      at < since || processSince(model?.servers.get(leadership.by), at) !== 'same';
+    const forgotten = doubted.filter(({ attempt }) => attempt.via === via && isForgotten(attempt));
     const searched =
       forgotten.length === 0 ? ok(null) : await search(context, via, forgotten, info.value.stored.lastSeq);
     if (!searched.ok) return searched;
   }
   return ok(null);
-}
-
-/** A server that restarts forgets the ids of the messages that it no longer stores. `null`: the leader is not known now. */
-function remembersIdsSince(deps: PipelineDeps, stream: StreamKey, { duplicateWindow }: StreamConfig): number | null {
-  const model = deps.model();
-  const leadership = model?.streams.get(stream)?.group.leadership;
-  if (leadership?.kind !== 'led') return null;
-  const leader = model?.servers.get(leadership.by);
-  const upSince = leader?.isStartOutdated ? null : leader?.upSince;
-  return Math.max(upSince ?? Infinity, deps.clock.now() - approximate(duplicateWindow) / 1_000_000 + windowMargin);
 }
 
 async function search(context: RunContext, via: StreamKey, messages: readonly Doubted[], upTo: Count): Queried<null> {

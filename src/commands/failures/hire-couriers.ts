@@ -9,8 +9,9 @@ import { err, ok, type Result } from '#lib/result.ts';
 import { withTimeout } from '#lib/waiting.ts';
 import { consumerStatePage } from '#wire/ops/account.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import { pages } from '#commands/account/account.ts';
-import { Courier, courierNameOf, messageIdOf, removeCourier } from './courier.ts';
+import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
+import { streamClient } from '#commands/stream-client.ts';
+import { Courier, courierNameOf, messageIdOf } from './courier.ts';
 import { readAt } from './read-messages.ts';
 import type { RunContext } from './run-context.ts';
 
@@ -77,7 +78,7 @@ async function isStillStored({ deps }: RunContext, { attempt }: Courier, { seq, 
 /** Removes the couriers of a run that a crash or an election has left behind, unless one can still tell an outcome. */
 export async function dismissCouriers({ deps, ledger, run, signal }: RunContext, via: StreamKey): Promise<void> {
   const place = streamPlace(via);
-  const listed = await pages(deps, place, ['CONSUMER', 'LIST', place.name], consumerStatePage, signal);
+  const listed = await streamClient(deps, place).consumers(consumerStatePage, { signal });
   const isSpare = (name: string) => {
     const message = ledger.get({ account: place.account, id: messageIdOf(name) });
     const attempt = message?.attempt ?? null;
@@ -85,5 +86,5 @@ export async function dismissCouriers({ deps, ledger, run, signal }: RunContext,
     return !(isSent(attempt) && attempt.outcome === 'inDoubt' && courierNameOf(message, attempt) === name);
   };
   const spare = listed.ok ? listed.value.items.filter(({ name }) => isSpare(name)) : [];
-  await Promise.all(spare.map(({ name }) => removeCourier(deps, place, name)));
+  await Promise.all(spare.map(({ name }) => temporaryConsumer(deps, place, name).delete()));
 }

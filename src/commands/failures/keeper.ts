@@ -6,13 +6,14 @@ import { keepPrefixOf, keepStreamOf, keptHeaders } from '#domain/failures/keep-s
 import type { KeepProblem } from '#domain/failures/listing.ts';
 import { isFailure, type FailedMessage, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import type { Publication } from '#domain/publishing/publish.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { readBatch, unasked } from '#commands/account/content-access.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
 import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
+import { admit, asRun, nothingToCheck } from '#commands/interlock/interlock.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 import { send } from '#commands/publishing/publish.ts';
 import { readEach, readTracked, sizeOf } from './read-messages.ts';
@@ -78,6 +79,9 @@ export class Keeper {
     const { ledger } = this.host;
     const transport = ownConnection(deps, streamPlace(stream).account);
     if (!transport.ok) return transport;
+    // Keeping was confirmed and audited when it was turned on.
+    const admitted = await admit(asRun(deps), [], nothingToCheck);
+    if (!admitted.ok) return admitted;
     const batch: FailedMessage[] = [];
     for (const message of waiting) if (batch.push(message) === maxBatch) break;
 
@@ -88,6 +92,7 @@ export class Keeper {
         found &&
         (await send(
           deps,
+          admitted.value.sender,
           transport.value,
           { name: streamPlace(keepStreamOf(stream)).name, republish: null },
           copyOf(message, found),

@@ -1,15 +1,16 @@
 import { compare, type Count } from '#domain/base/count.ts';
 import { consumerPlace, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
-import { filtersOf, nameOfConsumer } from '#domain/config/consumer/fields.ts';
+import { filtersOf } from '#domain/config/consumer/fields.ts';
 import { covers } from '#domain/config/removal/interest.ts';
 import { isOfEarlierStream } from '#domain/failures/follow-model.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import { awaitsCopy, type SentAttempt, type TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
-import type { Queried } from '#commands/account/api-request.ts';
+import { consumerStatePage } from '#wire/ops/account.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { listConsumerStates } from '#commands/stored-messages.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 /** A message that a stream has stored in place of earlier ones of its own, and that no run of this ledger has sent. */
 export interface StoredCopy {
@@ -29,13 +30,13 @@ export async function noteCopies(
   if (copies.length === 0) return ok([]);
   const failing = new Set(ledger.failures.filter((one) => one.stream === stream).map(({ consumer }) => consumer));
   if (failing.size === 0) return ok([]);
-  const consumers = await listConsumerStates(deps, streamPlace(stream));
+  const consumers = await streamClient(deps, streamPlace(stream)).allConsumers(consumerStatePage);
   if (!consumers.ok) return consumers;
   const source = deps.model()?.streams.get(stream);
   const noted: TrackedMessage[] = [];
   for (const consumer of failing) {
     const { name } = consumerPlace(consumer);
-    const config = consumers.value.find((one) => nameOfConsumer(one.config) === name)?.config;
+    const config = consumers.value.find((one) => one.name === name)?.config;
     for (const copy of copies) {
       if (config === undefined || !covers(filtersOf(config), [copy.subject])) continue;
       for (const failure of copy.of.map((sequence) => ledger.find(consumer, sequence))) {

@@ -14,10 +14,12 @@ import {
   type TrackedMessage,
 } from '#domain/failures/tracked-message.ts';
 import { publicationHeaders, type Publication } from '#domain/publishing/publish.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { isRefusal } from '#collect/jetstream/errors.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
+import type { Sender } from '#commands/interlock/interlock.ts';
 import { canHarm, countHarmless } from '#commands/publishing/harmless.ts';
 import { send } from '#commands/publishing/publish.ts';
 import { note, noteUnsent, type RunContext } from './run-context.ts';
@@ -32,11 +34,6 @@ export interface Copy {
   readonly destination: PublishDestination;
   readonly removesOriginal: boolean;
 }
-
-/** The message, or its headers, exceed the stream's limit. */
-const tooLargeCodes: readonly (number | null)[] = [10054, 10097];
-/** "Stream store failed", which is also what a full stream that discards new messages says. */
-const storeFailed = 10077;
 
 /** Those of the copies that can be published now without costing a stream a message. The others stay queued. */
 export async function harmlessCopies({ deps, ledger }: RunContext, copies: readonly Copy[]): Queried<readonly Copy[]> {
@@ -83,7 +80,11 @@ function publicationOf({ message, contents, subject }: Copy, firstSentAt: LocalM
 }
 
 /** Publishes copies, in order. What may leave is saved first, so that no restart can send it a second time. */
-export async function publishCopies(context: RunContext, copies: readonly Copy[]): Promise<ResendTrouble | null> {
+export async function publishCopies(
+  context: RunContext,
+  sender: Sender,
+  copies: readonly Copy[],
+): Promise<ResendTrouble | null> {
   const { deps, ledger, run } = context;
   const [first] = copies;
   if (first === undefined) return null;
@@ -113,7 +114,9 @@ export async function publishCopies(context: RunContext, copies: readonly Copy[]
   const troubles = sendings.map(async ({ copy, attempt, isRepeat }): Promise<ResendTrouble | null> => {
     const { message, twins } = copy;
     const publication = publicationOf(copy, attempt.at);
-    const sent = unsaved ? err(unsaved) : await send(deps, transport.value, copy.destination.config, publication);
+    const sent = unsaved
+      ? err(unsaved)
+      : await send(deps, sender, transport.value, copy.destination.config, publication);
     const all = [message, ...twins];
     // Older servers call a message a duplicate, without a sequence, while its first try may still fail.
     if (sent.ok && sent.value.sequence !== 0) {
@@ -139,11 +142,11 @@ function unsentOutcomeOf(trouble: ResendTrouble): 'queued' | SkipReason | null {
   if (trouble.kind === 'unsendable') return 'badHeaders';
   if (trouble.kind !== 'refused')
     return ['notLive', 'nobodyListens', 'denied', 'notSaved'].includes(trouble.kind) ? 'queued' : null;
-  if (tooLargeCodes.includes(trouble.code)) return 'tooLarge';
+  if (isRefusal(trouble, 'messageTooLarge', 'headersTooLarge')) return 'tooLarge';
   if (!isFull(trouble)) return null;
   return trouble.description.includes('per subject') ? 'refused' : 'queued';
 }
 
 export function isFull(trouble: ResendTrouble): boolean {
-  return trouble.kind === 'refused' && trouble.code === storeFailed && trouble.description.startsWith('maximum');
+  return trouble.kind === 'refused' && isRefusal(trouble, 'storeFailed') && trouble.description.startsWith('maximum');
 }

@@ -6,13 +6,14 @@ import { isKeptCopyOf, keepStreamOf } from '#domain/failures/keep-stream.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { ReplayTarget } from '#domain/failures/resend.ts';
 import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import { isRefusal, type Queried } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { mayCloseLink } from '#commands/messages/request-message.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
+import { nullIf } from '#commands/stream-client.ts';
 
 /** Requests that are on their way at one time. Fewer, if the messages are large. */
 const maxParallel = 32;
@@ -39,8 +40,7 @@ export async function readTracked(deps: PipelineDeps, ledger: FailureLedger, mes
 
 export async function readAt(deps: PipelineDeps, stream: StreamKey, seq: Count): Queried<Read> {
   const read = await getMessage(deps, streamPlace(stream), { seq });
-  const isDeleted = !read.ok && isRefusal(read.error, 'streamNotFound') && deps.model()?.streams.has(stream) === false;
-  return isDeleted ? ok(null) : read;
+  return deps.model()?.streams.has(stream) === false ? nullIf(read, 'streamNotFound') : read;
 }
 
 export interface EachReading<Item> {

@@ -1,3 +1,4 @@
+import { isRefusal } from '#collect/jetstream/errors.ts';
 import { failed, stopped } from '#contract/audit-rule.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
@@ -8,7 +9,6 @@ import type { RunStatus } from '#domain/runs/run.ts';
 import { phaseOfRun, type RunDriver, type RunState } from '#domain/runs/run.ts';
 import { ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
-import { isRefusal } from '#commands/account/api-request.ts';
 import { readBatch, type ContentAsker } from '#commands/account/content-access.ts';
 import type { OpenEntry } from '#commands/audit/operation-entry.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
@@ -56,6 +56,7 @@ export class ResendRun implements RunDriver {
     return { state: this.#state, progress: { done: doneBefore + this.#next, of: doneBefore + items.length } };
   }
 
+  readonly holds = () => (phaseOfRun({ state: this.#state }) === 'active' ? this.setup.task.streams : []);
   readonly pause = () => this.#halt('pausing');
   readonly cancel = () => this.#halt('cancelling');
 

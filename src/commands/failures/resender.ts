@@ -21,6 +21,7 @@ import { randomId } from '#lib/random-id.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { openEntry } from '#commands/audit/operation-entry.ts';
 import type { FailureHost, PipelineDeps } from '#commands/deps.ts';
+import { asRun } from '#commands/interlock/interlock.ts';
 import { awaitProcessing } from './await-processing.ts';
 import { failuresDraft, replayDraft, restDraft, type ResendDraft, type DraftItem } from './drafts.ts';
 import { makePlan } from './make-plan.ts';
@@ -73,7 +74,7 @@ export class Resender {
       if (planned.kind === 'reading' || planned.plan.basis !== basis) return err({ kind: 'planChanged' });
       if (planned.plan.needsConnection.length > 0) return err({ kind: 'needsConnection' });
       const streams = [...new Set(planned.items.map(({ message }) => message.stream))];
-      if (streams.some((stream) => this.#isTaken(stream))) return err({ kind: 'taken' });
+      if (streams.some((stream) => this.#starting.has(stream) || deps.runOn?.(stream))) return err({ kind: 'taken' });
       for (const stream of streams) this.#starting.add(stream);
       try {
         const task = { kind: 'resend', ...request.choices, streams, target: planned.draft.target } as const;
@@ -85,12 +86,6 @@ export class Resender {
         for (const stream of streams) this.#starting.delete(stream);
       }
     });
-  }
-
-  #isTaken(stream: StreamKey): boolean {
-    const hasIt = (run: Run) =>
-      run.task.kind === 'resend' && phaseOfRun(run) === 'active' && run.task.streams.includes(stream);
-    return this.#starting.has(stream) || [...this.host.runs().values()].some(hasIt);
   }
 
   async #plan(deps: PipelineDeps, request: ResendRequest, page: QueryingPage, reading: PageReading): Promise<Planned> {
@@ -154,7 +149,7 @@ export class Resender {
       .map(({ message, size }) => ({ message: enqueue(host.ledger, message, id, deps.clock.now(), task), size }))
       .sort(({ message: a }, { message: b }) => compareNames(a.stream, b.stream) || compare(a.sequence, b.sequence));
     const doneBefore = Math.max((earlier?.progress.of ?? 0) - items.length, 0);
-    const setup = { deps, host, workers, signal, task, plan, id, items, doneBefore };
+    const setup = { deps: asRun(deps), host, workers, signal, task, plan, id, items, doneBefore };
     const run = new ResendRun({ ...setup, asker: { service }, entries: entries.value });
     for (const known of this.#runs.keys()) if (!host.runs().has(known)) this.#runs.delete(known);
     this.#runs.set(id, run);

@@ -5,6 +5,7 @@ import type { ResendPlan, ResendTask, ResendTrouble } from '#domain/failures/res
 import { isUnsent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { admit } from '#commands/interlock/interlock.ts';
 import { deliverDirectly, findDeliveries } from './deliver-directly.ts';
 import type { Destinations } from './destinations.ts';
 import { findCopies } from './find-copies.ts';
@@ -48,13 +49,14 @@ export async function sendBatch(
   const sorted = await sortByWay(context, contents);
   if (!sorted.ok) return sorted.error;
 
-  const harmless = await harmlessCopies(context, sorted.value.copies);
-  if (!harmless.ok) return harmless.error;
-  const copies = harmless.value;
+  const admitted = await admit(deps, [stream], () => harmlessCopies(context, sorted.value.copies));
+  if (!admitted.ok) return admitted.error;
+  const { sender, checked: copies } = admitted.value;
   const trouble =
-    (await publishCopies(context, copies)) ??
-    (await deliverDirectly(context, context.workers, sorted.value.deliveries));
-  return trouble ?? removeOriginals(context, batch, new Set(copies.filter(isOriginal).map(({ message }) => message)));
+    (await publishCopies(context, sender, copies)) ??
+    (await deliverDirectly(context, sender, context.workers, sorted.value.deliveries));
+  const seen = new Map(copies.filter(isOriginal).map(({ message, destination }) => [message, destination.stored]));
+  return trouble ?? removeOriginals(context, stream, batch, seen);
 }
 
 /** What was read is the original itself, and not its kept copy. */

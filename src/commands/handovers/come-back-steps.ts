@@ -14,10 +14,9 @@ import { limitsSubjects, mirrorSettings, objectIn, settingsIn, withFailoverMark 
 import type { HeaderLines } from '#domain/publishing/publish.ts';
 import { ownHeaders } from '#domain/publishing/republish.ts';
 import { additionOf } from '#domain/publishing/room.ts';
-import { err, ok } from '#lib/result.ts';
+import { refusalOf } from '#collect/jetstream/errors.ts';
 import { pubAckReply } from '#wire/ops/pub-ack.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import { refusalOf } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
@@ -26,7 +25,7 @@ import { readRoom, wouldDisplace } from '#commands/publishing/room.ts';
 import { asLack, compareRange, digestsOf, endOf } from './compare.ts';
 import { proveLeaderIntact } from './intact-leader.ts';
 import { digestAsDelivered, digested } from './read-digests.ts';
-import { done, failedRequest, type HandoverAttempt } from './site-stream.ts';
+import { must, stopStep } from './step-error.ts';
 import { tally, type Step, type HandoverContext } from './step.ts';
 
 const recoveredHeader = 'Conclave-Recovered';
@@ -44,55 +43,37 @@ interface Sought {
 }
 
 /** The origin's first sequence that the promoted stream may lack. A crash can have made the origin reuse earlier ones. */
-export async function firstUnshared(
-  deps: PipelineDeps,
-  { origin, sequence, time }: FailoverMark,
-): HandoverAttempt<number> {
-  const later = await sequenceAt(
-    deps,
-    { stream: origin, time: serverMs(Math.floor(time) + 2) },
-    new AbortController().signal,
-  );
-  if (!later.ok) return failedRequest(later.error);
-  return ok(time > 0 ? Math.min(sequence + 1, Number(later.value ?? Infinity)) : sequence + 1);
+export async function firstUnshared(deps: PipelineDeps, { origin, sequence, time }: FailoverMark): Promise<number> {
+  const later = must(await sequenceAt(deps, { stream: origin, time: serverMs(Math.floor(time) + 2) }, deps.signal));
+  return time > 0 ? Math.min(sequence + 1, Number(later ?? Infinity)) : sequence + 1;
 }
 
 export const recoverMessages: Step = async (context) => {
   const promoted = await context.to.look();
-  if (!promoted.ok) return promoted;
-  const mark = failoverMarkIn(promoted.value.settings['metadata']);
-  if (mark === null) return err({ kind: 'edited' });
+  const mark = failoverMarkIn(promoted.settings['metadata']) ?? stopStep('edited');
   const first = await firstUnshared(context.deps, mark);
-  if (!first.ok) return first;
-  const held = await findHeld(context, first.value, promoted.value, mark.sequence);
-  if (!held.ok) return held;
+  const held = await findHeld(context, first, promoted, mark.sequence);
   const counts = { recovered: 0, inBoth: 0, superseded: 0 };
   const count = (outcome: keyof typeof counts) => {
     counts[outcome] += 1;
     tally(context, counts);
   };
-  return eachBatch(context, first.value, async (messages) => {
-    for (const known of messages.flatMap(({ seq }) => held.value.get(Number(seq)) ?? [])) count(known);
-    const missing = messages.filter(({ seq }) => !held.value.has(Number(seq)));
-    while (missing.length > 0) {
-      const room = await roomFor(context, missing);
-      if (!room.ok) return room;
-      for (const message of missing.splice(0, room.value)) {
-        const outcome = await recover(context, message, promoted.value);
-        if (!outcome.ok) return outcome;
-        count(outcome.value);
-      }
-    }
-    return done;
-  });
+  for await (const messages of batchesFrom(context, first)) {
+    for (const known of messages.flatMap(({ seq }) => held.get(Number(seq)) ?? [])) count(known);
+    const missing = messages.filter(({ seq }) => !held.has(Number(seq)));
+    while (missing.length > 0)
+      for (const message of missing.splice(0, await roomFor(context, missing)))
+        count(await recover(context, message, promoted));
+  }
 };
 
 /** How many of these the promoted stream can take now without displacing a message that a consumer needs: at least one. */
-async function roomFor(context: HandoverContext, messages: readonly StoredMessage[]): HandoverAttempt<number> {
+async function roomFor(context: HandoverContext, messages: readonly StoredMessage[]): Promise<number> {
   const additions = messages.map((one) => additionOf({ ...one, headers: recoveredHeaders(context, one) }));
-  const room = await readRoom(context.deps, context.to.key, additions);
-  if (!room.ok) return failedRequest(room.error);
-  return room.value === 0 ? failedRequest(wouldDisplace) : room;
+  return (
+    must(await readRoom(context.deps, context.to.key, additions)) ||
+    stopStep({ kind: 'request', failure: wouldDisplace })
+  );
 }
 
 /** The origin's sequences whose messages the promoted stream has already. Each of its messages stands for one at most. */
@@ -100,7 +81,7 @@ async function findHeld(context: HandoverContext, first: number, promoted: SeenS
   const sought = new Map<number, Sought[]>();
   const seek = (digest: number, one: Sought) => sought.get(digest)?.push(one) ?? sought.set(digest, [one]);
   let count = 0;
-  const listed = await eachBatch(context, first, (messages) => {
+  for await (const messages of batchesFrom(context, first)) {
     for (const message of messages) {
       const { seq, time, digest } = digested(message);
       seek(digest, { seq, time: headerValue(message, 'Nats-Msg-Id') === null ? time : null, as: 'inBoth' });
@@ -108,42 +89,33 @@ async function findHeld(context: HandoverContext, first: number, promoted: SeenS
       seek(asRecovered, { seq, time: null, as: 'recovered' });
     }
     count += messages.length;
-    return Promise.resolve(count > maxStranded ? err({ kind: 'tooManyStranded' }) : done);
-  });
-  if (!listed.ok) return listed;
+    if (count > maxStranded) stopStep('tooManyStranded');
+  }
   const held = new Map<number, Sought['as']>();
   for (let from = Math.min(first, shared + 1); count > 0 && from <= promoted.lastSeq;) {
     const range = { from, to: promoted.lastSeq };
     const window = await digestsOf(context.to, promoted, range);
-    if (!window.ok) return window;
-    for (const { digest, time } of window.value) {
+    for (const { digest, time } of window) {
       const same = sought
         .get(digest)
         ?.find((one) => !held.has(one.seq) && Math.abs((one.time ?? time) - time) <= sameMoment);
       if (same) held.set(same.seq, same.as);
     }
-    from = endOf(range, [window.value]) + 1;
+    from = endOf(range, [window]) + 1;
   }
-  return ok(held);
+  return held;
 }
 
-async function eachBatch(
-  context: HandoverContext,
-  first: number,
-  take: (messages: readonly StoredMessage[]) => HandoverAttempt,
-): HandoverAttempt {
+async function* batchesFrom(context: HandoverContext, first: number): AsyncGenerator<readonly StoredMessage[]> {
   const { deps, from, record, signal, report } = context;
   for (let next = first; next <= record.lastSeq;) {
     const request = { from: next, upTo: record.lastSeq, filter: '', maxMessages: 500, maxBytes: batchBytes };
-    const scan = await scanLeader(deps, from.place, request, signal);
-    if (!scan.ok) return failedRequest(scan.error);
-    const taken = await take(scan.value.messages);
-    if (!taken.ok) return taken;
-    next = Number(scan.value.messages.at(-1)?.seq ?? record.lastSeq) + 1;
+    const { messages, more } = must(await scanLeader(deps, from.place, request, signal));
+    yield messages;
+    next = Number(messages.at(-1)?.seq ?? record.lastSeq) + 1;
     report(next - first, record.lastSeq + 1 - first);
-    if (!scan.value.more) break;
+    if (!more) break;
   }
-  return done;
 }
 
 function recoveredHeaders({ from }: HandoverContext, message: StoredMessage): HeaderLines {
@@ -159,21 +131,15 @@ async function recover(context: HandoverContext, message: StoredMessage, promote
   const { deps, to } = context;
   const { subject, body } = message;
   if (limitsSubjects(promoted.settings)) {
-    const latest = await getMessage(deps, to.place, { last_by_subj: subject });
-    if (!latest.ok) return failedRequest(latest.error);
-    const isNewer = latest.value !== null && latest.value.time > message.time;
-    if (isNewer && headerValue(latest.value, recoveredHeader) === null) return ok('superseded' as const);
+    const latest = must(await getMessage(deps, to.place, { last_by_subj: subject }));
+    if (latest !== null && latest.time > message.time && headerValue(latest, recoveredHeader) === null)
+      return 'superseded';
   }
-  const answer = await to.site.publish(
-    to.place.account,
-    { subject, body, headers: recoveredHeaders(context, message) },
-    10_000,
-  );
-  if (!answer.ok) return failedRequest(answer.error);
-  const stored = pubAckReply.read(answer.value);
-  if (!stored.ok) return failedRequest(refusalOf(stored.error));
-  if (stored.value.stream !== to.place.name) return err({ kind: 'otherStream' } as const);
-  return ok(stored.value.duplicate ? ('inBoth' as const) : ('recovered' as const));
+  const headers = recoveredHeaders(context, message);
+  const stored = pubAckReply.read(must(await to.site.publish(to.place.account, { subject, body, headers }, 10_000)));
+  if (!stored.ok) stopStep({ kind: 'request', failure: refusalOf(stored.error) });
+  if (stored.value.stream !== to.place.name) stopStep('otherStream');
+  return stored.value.duplicate ? 'inBoth' : 'recovered';
 }
 
 /** Proves that the old origin has no message that only it holds, beyond those that the plan counted, and that its mirror can be made. */
@@ -181,21 +147,17 @@ export async function proveReplaceable(
   context: HandoverContext,
   original: SeenStream,
   copy: SeenStream,
-): HandoverAttempt {
+): Promise<void> {
   const { deps, from, record } = context;
-  if (record.tally.superseded > 0) return err({ kind: 'superseded' });
-  const mark = failoverMarkIn(copy.settings['metadata']);
-  if (mark === null) return err({ kind: 'streamGone' });
-  const intact = await proveLeaderIntact(context, original);
-  if (!intact.ok) return intact;
+  if (record.tally.superseded > 0) stopStep('superseded');
+  const mark = failoverMarkIn(copy.settings['metadata']) ?? stopStep('streamGone');
+  await proveLeaderIntact(context, original);
   const unshared = await firstUnshared(deps, mark);
-  if (!unshared.ok) return unshared;
   // Servers check the settings before they find that the name is in use.
-  const checked = await from.create(mirrorOfOrigin(context));
-  if (!checked.ok) return checked;
-  const shared = { from: Math.max(original.firstSeq, 1), to: Math.min(unshared.value - 1, original.lastSeq) };
+  await from.create(mirrorOfOrigin(context));
+  const shared = { from: Math.max(original.firstSeq, 1), to: Math.min(unshared - 1, original.lastSeq) };
   const comparison = { ...shared, original, copy, withFollowers: false, skipsOlder: record.mayStrand };
-  return asLack(await compareRange(context, comparison));
+  await asLack(() => compareRange(context, comparison));
 }
 
 /** An earlier version has saved settings that no mirror can have. */
@@ -207,12 +169,7 @@ function mirrorOfOrigin({ record }: HandoverContext): JsonObject {
 /** A stream cannot become a mirror, so the old origin has been deleted, and is created anew. */
 export const mirrorAgain: Step = async (context) => {
   const { from, to } = context;
-  const found = await from.find();
-  if (!found.ok) return found;
-  const created = found.value === null ? await from.create(mirrorOfOrigin(context)) : done;
-  const mirror = created.ok ? await from.look() : created;
-  if (!mirror.ok) return mirror;
-  if (mirror.value.settings['mirror'] === undefined) return err({ kind: 'nameTaken' });
-  const promoted = await to.look();
-  return promoted.ok ? to.update(withFailoverMark(promoted.value.settings, null)) : promoted;
+  if ((await from.find()) === null) await from.create(mirrorOfOrigin(context));
+  if ((await from.look()).settings['mirror'] === undefined) stopStep('nameTaken');
+  await to.update(withFailoverMark((await to.look()).settings, null));
 };

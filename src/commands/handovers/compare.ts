@@ -1,13 +1,12 @@
 /** Compares a copy with the stream that it was made from, window by window, so that memory does not grow with its size. */
 import type { ServerName } from '#domain/base/ids.ts';
-import type { HandoverTrouble } from '#domain/handovers/handover.ts';
 import type { SeenStream } from '#domain/handovers/plan.ts';
 import { limitsSubjects, objectIn } from '#domain/handovers/settings.ts';
-import { err, ok, type Result } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ComparedRange, DigestedMessage } from '#commands/verification/reader.ts';
+import { HandoverStream } from './handover-stream.ts';
 import { digestWindow } from './read-digests.ts';
-import { done, failedRequest, forEach, type HandoverAttempt, type SiteStream } from './site-stream.ts';
+import { attempt, forEach, stopStep } from './step-error.ts';
 import { tally, type HandoverContext } from './step.ts';
 
 /** So many sequences show whether two streams have the same history. */
@@ -26,12 +25,11 @@ export interface CopyComparison extends ComparedRange {
 
 /** Reads a window of one replica, or of the leader. */
 export async function digestsOf(
-  stream: SiteStream,
+  stream: HandoverStream,
   { settings, servers }: SeenStream,
   range: ComparedRange,
   replica?: ServerName,
-): HandoverAttempt<readonly DigestedMessage[]> {
-  const { clock, signal, ms } = stream.patience;
+): Promise<readonly DigestedMessage[]> {
   const maxInactivity = Number(objectIn(settings['consumer_limits'])['inactive_threshold'] ?? 0) / 1e6;
   const consumer =
     settings['retention'] === 'limits'
@@ -41,14 +39,15 @@ export async function digestsOf(
           isOfLeader: replica === undefined,
         }
       : null;
-  const until = clock.now() + ms;
-  while (!signal.aborted) {
-    const read = await stream.site.digests({ place: stream.place, from: range.from, to: range.to, consumer });
-    if (read.ok) return read;
-    if (read.error.kind !== 'noResponse' || clock.now() > until) return err({ kind: 'unread' });
-    await sleep(clock, 500, signal);
-  }
-  return failedRequest({ kind: 'aborted' });
+  stream.checkAborted();
+  const read = await waitUntil(
+    { ...stream.wait, pause: 500 },
+    () => stream.site.digests({ place: stream.place, from: range.from, to: range.to, consumer }),
+    (seen) => seen.ok || seen.error.kind !== 'noResponse',
+  );
+  if (read.ok) return read.value;
+  stream.checkAborted();
+  return stopStep('unread');
 }
 
 /** The last sequence that these windows all cover. */
@@ -57,7 +56,7 @@ export function endOf(range: ComparedRange, windows: readonly (readonly Digested
 }
 
 /** Proves that the copy has each message of the range, with its sequence, time, subject, headers and body. */
-export function compare(context: HandoverContext, comparison: CopyComparison): HandoverAttempt {
+export function compare(context: HandoverContext, comparison: CopyComparison): Promise<void> {
   return compareRange(context, comparison, (next, equal) => {
     context.note({ verifiedTo: next - 1 });
     tally(context, { verified: context.record.tally.verified + equal });
@@ -66,7 +65,7 @@ export function compare(context: HandoverContext, comparison: CopyComparison): H
 }
 
 /** Repeats the comparison of what has been compared so far, and does not count those messages a second time. */
-export function compareAgain(context: HandoverContext, original: SeenStream, copy: SeenStream): HandoverAttempt {
+export function compareAgain(context: HandoverContext, original: SeenStream, copy: SeenStream): Promise<void> {
   const range = { from: Math.max(original.firstSeq, 1), to: Math.min(context.record.verifiedTo, original.lastSeq) };
   return compareRange(context, { ...range, original, copy, withFollowers: true }, (next) => {
     reportProgress(context, original, next);
@@ -87,16 +86,14 @@ export async function compareClosed(
   original: SeenStream,
   copy: SeenStream,
   start: number,
-): HandoverAttempt {
-  if (original.messages === 0) return done;
+): Promise<void> {
+  if (original.messages === 0) return;
   const streams = { original, copy, withFollowers: false };
   const first = Math.max(original.firstSeq, start);
   const comparedTo = Math.min(context.record.verifiedTo, original.lastSeq);
   const doubtedTo = limitsSubjects(copy.settings) ? comparedTo : Math.min(comparedTo, Math.max(first, copy.firstSeq));
-  const again = await compareRange(context, { ...streams, from: first, to: doubtedTo });
-  return again.ok
-    ? compare(context, { ...streams, from: Math.max(first, comparedTo + 1), to: original.lastSeq })
-    : again;
+  await compareRange(context, { ...streams, from: first, to: doubtedTo });
+  await compare(context, { ...streams, from: Math.max(first, comparedTo + 1), to: original.lastSeq });
 }
 
 /** `onWindow` gets the first sequence that is not yet proved, and how many messages were equal. */
@@ -104,19 +101,16 @@ export async function compareRange(
   context: HandoverContext,
   comparison: CopyComparison,
   onWindow?: (next: number, equal: number) => void,
-): HandoverAttempt {
+): Promise<void> {
   let looks = 0;
   for (let from = comparison.from; from <= comparison.to;) {
-    const window = await compareWindow(context, { ...comparison, from });
-    if (!window.ok) return window;
-    const { next, equal, isDifferent } = window.value;
+    const { next, equal, isDifferent } = await compareWindow(context, { ...comparison, from });
     looks = isDifferent ? (next === from ? looks : 0) + 1 : 0;
-    if (looks === maxLooks) return err({ kind: 'differs', sequence: next });
+    if (looks === maxLooks) stopStep({ kind: 'differs', sequence: next });
     if (isDifferent) await sleep(context.deps.clock, 250 * looks * looks, context.signal);
     from = next;
     onWindow?.(next, equal);
   }
-  return done;
 }
 
 async function compareWindow({ from, to }: HandoverContext, comparison: CopyComparison) {
@@ -124,24 +118,15 @@ async function compareWindow({ from, to }: HandoverContext, comparison: CopyComp
   const isEach = withFollowers && copy.servers.length > 1 && copy.settings['retention'] === 'limits';
   // The copy is read first. What a limit has removed from it by then has been removed from the original too.
   const copies: (readonly DigestedMessage[])[] = [];
-  for (const replica of isEach ? copy.servers : [undefined]) {
-    const read = await digestsOf(to, copy, comparison, replica);
-    if (!read.ok) return read;
-    copies.push(read.value);
-  }
+  for (const replica of isEach ? copy.servers : [undefined])
+    copies.push(await digestsOf(to, copy, comparison, replica));
   const range = { from: comparison.from, to: endOf(comparison, copies) };
   const originals = await digestsOf(from, original, range);
-  if (!originals.ok) return originals;
-  const later = comparison.skipsOlder ? await to.look() : null;
-  if (later?.ok === false) return later;
-  const sought = later ? originals.value.filter(({ seq }) => seq >= later.value.firstSeq) : originals.value;
+  const firstSeq = comparison.skipsOlder ? (await to.look()).firstSeq : 0;
+  const sought = originals.filter(({ seq }) => seq >= firstSeq);
   const equal = Math.min(...copies.map((one) => equalPrefix(sought, one)));
   const different = sought[equal];
-  return ok({
-    equal,
-    isDifferent: different !== undefined,
-    next: different?.seq ?? endOf(range, [originals.value]) + 1,
-  });
+  return { equal, isDifferent: different !== undefined, next: different?.seq ?? endOf(range, [originals]) + 1 };
 }
 
 /** How many of the originals, from the first on, are among the copies. Both are in the order of their sequences. */
@@ -157,8 +142,10 @@ function equalPrefix(originals: readonly DigestedMessage[], copies: readonly Dig
 }
 
 /** In a failover or a return, a difference means that the mirror has not kept a message, which calls for other advice. */
-export function asLack<Value>(compared: Result<Value, HandoverTrouble>): Result<Value, HandoverTrouble> {
-  return !compared.ok && compared.error.kind === 'differs' ? err({ ...compared.error, kind: 'lacks' }) : compared;
+export async function asLack<Value>(work: () => Promise<Value>): Promise<Value> {
+  const compared = await attempt(work);
+  if (compared.ok) return compared.value;
+  return stopStep(compared.error.kind === 'differs' ? { ...compared.error, kind: 'lacks' } : compared.error);
 }
 
 /** A stream that was deleted and created again, or has restarted in memory, has other messages under the same sequences. */
@@ -166,37 +153,29 @@ export async function proveSuccessor(
   { from, to, record }: HandoverContext,
   original: SeenStream,
   successor: SeenStream,
-): HandoverAttempt {
-  if (successor.lastSeq < record.lastSeq) return err({ kind: 'streamGone' });
+): Promise<void> {
+  if (successor.lastSeq < record.lastSeq) stopStep('streamGone');
   const first = Math.max(original.firstSeq, successor.firstSeq, 1);
   const range = { from: first, to: Math.min(record.lastSeq, first + sampleSize) };
-  if (range.to < range.from) return done;
+  if (range.to < range.from) return;
   const originals = await digestsOf(from, original, range);
-  if (!originals.ok) return originals;
   const copies = await digestsOf(to, successor, range);
-  if (!copies.ok) return copies;
-  const inBoth = originals.value.filter(({ seq }) => copies.value.some((one) => one.seq === seq));
-  return equalPrefix(inBoth, copies.value) === inBoth.length ? done : err({ kind: 'streamGone' });
+  const inBoth = originals.filter(({ seq }) => copies.some((one) => one.seq === seq));
+  if (equalPrefix(inBoth, copies) < inBoth.length) stopStep('streamGone');
 }
 
 /** A copy does not follow deletions and purges, so what was removed from the original meanwhile is removed here. */
-export async function removeExtras({ from, to, record }: HandoverContext, original: SeenStream): HandoverAttempt {
+export async function removeExtras({ from, to, record }: HandoverContext, original: SeenStream): Promise<void> {
   const copy = await to.look();
-  if (!copy.ok) return copy;
-  const purged = await to.purge('>', original.firstSeq);
-  if (!purged.ok) return purged;
+  await to.purge(copy, '>', original.firstSeq);
   for (let next = original.firstSeq; next <= record.lastSeq;) {
     const range = { from: next, to: record.lastSeq };
-    const copies = await digestsOf(to, copy.value, range);
-    if (!copies.ok) return copies;
+    const copies = await digestsOf(to, copy, range);
     const originals = await digestsOf(from, original, range);
-    if (!originals.ok) return originals;
-    const end = endOf(range, [copies.value, originals.value]);
-    const kept = new Set(originals.value.map(({ seq }) => seq));
-    const extras = copies.value.filter(({ seq }) => seq <= end && !kept.has(seq));
-    const removed = await forEach(extras, ({ seq }) => to.deleteMessage(seq));
-    if (!removed.ok) return removed;
+    const end = endOf(range, [copies, originals]);
+    const kept = new Set(originals.map(({ seq }) => seq));
+    const extras = copies.filter(({ seq }) => seq <= end && !kept.has(seq));
+    await forEach(extras, ({ seq }) => to.deleteMessage(copy, seq));
     next = end + 1;
   }
-  return done;
 }

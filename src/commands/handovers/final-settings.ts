@@ -1,7 +1,6 @@
 /** When and how a converted stream gets the settings that it could not have as a copy. */
 import type { HandoverRecord } from '#domain/handovers/record.ts';
 import { finalSettings, openedSettings, settingsIn } from '#domain/handovers/settings.ts';
-import type { HandoverAttempt } from './site-stream.ts';
 import { isLastLeg, settingsOfLeg, type HandoverContext } from './step.ts';
 
 /**
@@ -12,10 +11,9 @@ export function endsWithInterest(record: HandoverRecord): boolean {
   return record.kind === 'convert' && isLastLeg(record) && settingsIn(record.wanted)['retention'] === 'interest';
 }
 
-export async function giveFinalSettings({ to, record }: HandoverContext): HandoverAttempt {
+export async function giveFinalSettings({ to, record }: HandoverContext): Promise<void> {
   const copy = await to.look();
-  if (!copy.ok) return copy;
   // The leader may be a replica that has missed the switch.
-  const opened = openedSettings(copy.value.settings, settingsOfLeg(record).to);
-  return to.update(finalSettings(opened, settingsIn(record.wanted)));
+  const opened = openedSettings(copy.settings, settingsOfLeg(record).to);
+  await to.update(finalSettings(opened, settingsIn(record.wanted)));
 }

@@ -5,17 +5,18 @@ import { controlsOf, currentLeg, holdsApplications, isBeforeSwitch } from '#doma
 import type { Handover, HandoverControl, HandoverStep, HandoverTrouble } from '#domain/handovers/handover.ts';
 import { keepsWaiting, mustReopen, shownOf, type HandoverRecord } from '#domain/handovers/record.ts';
 import { invariant } from '#lib/invariant.ts';
-import { err } from '#lib/result.ts';
+import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
 import { openEntry, type OpenEntry } from '#commands/audit/operation-entry.ts';
-import { actingFor } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { actingFor } from '#commands/interlock/audited.ts';
 import { mirrorAgain, recoverMessages } from './come-back-steps.ts';
 import { pauseConsumers, placeConsumers, resumeConsumers } from './consumer-steps.ts';
+import { HandoverStream } from './handover-stream.ts';
 import { deleteOriginal, keepOriginal } from './last-steps.ts';
 import type { HandoverSite } from './site.ts';
-import { done, isPassing, SiteStream, type HandoverAttempt } from './site-stream.ts';
 import { copyBySnapshot } from './snapshot-step.ts';
+import { attempt, mayPass, stopStep, type HandoverAttempt } from './step-error.ts';
 import type { Step, HandoverContext } from './step.ts';
 import { closeOriginal, copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps.ts';
 import { awaitReplicas, reopen, takeBack } from './take-back.ts';
@@ -52,7 +53,7 @@ export function auditedOf({ kind, stream, legs }: Pick<Handover, 'kind' | 'strea
 }
 
 /** It outlasts an election, a reconnect and the restart of a server (ms). */
-const patience: DurationMs = 30_000;
+const timeout: DurationMs = 30_000;
 
 /** How soon a stopped handover that keeps applications waiting tries again (ms). */
 const retryPeriod: DurationMs = 3000;
@@ -199,7 +200,7 @@ export class HandoverRun {
       step = this.#nextStep();
     }
     // A second copy refuses publishers again, so it is not repeated for a cause that lasts.
-    if (step === awaitReplicas && trouble !== null && !isPassing(trouble)) return false;
+    if (step === awaitReplicas && trouble !== null && !mayPass(trouble)) return false;
     return (await this.#save({})).ok && (await this.#take(step, signal)).ok;
   }
 
@@ -213,7 +214,7 @@ export class HandoverRun {
     const { deps, siteOf, onChange } = this.host;
     const leg = this.#record.legs[currentLeg(this.#record)];
     invariant(leg !== undefined, 'each step has a leg');
-    const waiting = { clock: deps.clock, signal, ms: patience };
+    const waiting = { clock: deps.clock, signal, timeout };
     const current = () => this.#record;
     const context: HandoverContext = {
       deps,
@@ -221,14 +222,14 @@ export class HandoverRun {
       get record() {
         return current();
       },
-      from: new SiteStream(siteOf(leg.from.cluster), leg.from.stream, waiting),
-      to: new SiteStream(siteOf(leg.to.cluster), leg.to.stream, waiting),
+      from: new HandoverStream(siteOf(leg.from.cluster), leg.from.stream, waiting),
+      to: new HandoverStream(siteOf(leg.to.cluster), leg.to.stream, waiting),
       note: (change) => void (this.#record = { ...this.#record, ...change }),
-      save: (change) => this.#save(change),
+      save: async (change) => void ((await this.#save(change)).ok || stopStep('notSaved')),
       report: (count, of) => void (this.#progress = { done: Math.min(count, of), of }),
     };
     try {
-      return await step(context);
+      return await attempt(() => step(context));
     } finally {
       this.#progress = null;
       onChange();
@@ -242,7 +243,7 @@ export class HandoverRun {
 
   async #save(change: Partial<HandoverRecord>): HandoverAttempt {
     this.#note(change);
-    return !this.#isStopped && (await this.host.save(this.#record)) ? done : err({ kind: 'notSaved' });
+    return !this.#isStopped && (await this.host.save(this.#record)) ? ok(undefined) : err({ kind: 'notSaved' });
   }
 
   #openEntry(person: string): OpenEntry {

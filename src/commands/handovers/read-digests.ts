@@ -29,7 +29,7 @@ export const digestWindow = 50_000;
 /** Reads the first {@link digestWindow} messages of a range. */
 export async function readDigests(deps: PipelineDeps, request: DigestRequest): Tried<readonly DigestedMessage[]> {
   const { place, consumer, to } = request;
-  const { signal } = new AbortController();
+  const { signal } = deps;
   const all: DigestedMessage[] = [];
   const take = (batch: readonly DigestedMessage[]) =>
     all.push(...batch.slice(0, digestWindow - all.length)) < digestWindow;

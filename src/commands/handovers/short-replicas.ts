@@ -30,7 +30,7 @@ export async function readShortReplicas(
   const first = await read();
   if (first.restarted.length === 0) return [];
   if (first.stream === undefined) return null;
-  await sleep(deps.clock, settlingTime);
+  await sleep(deps.clock, settlingTime, deps.signal);
   const [{ stream: earlier }, { stream: later, restarted }] = [await read(), await read()];
   return earlier && later ? restarted.filter((server) => lacksMessages(server, earlier, later)) : null;
 }

@@ -1,27 +1,29 @@
 import type { AuditedOperation } from '#domain/actions/audit/operation.ts';
 import { approximate, type Count, type Limit } from '#domain/base/count.ts';
-import type { AccountId, ServerName } from '#domain/base/ids.ts';
+import { streamPlace, type AccountId, type ServerName, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { lowestVersion, parseVersion, versionsIn } from '#domain/base/version.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { DestinationAccount } from '#domain/handovers/handover.ts';
 import type { DomainFacts } from '#domain/handovers/plan.ts';
 import type { HeaderLines } from '#domain/publishing/publish.ts';
+import type { ApiRequest, Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
-import { sendOnce, subjectOf } from '#transport/account-client.ts';
-import { isToken } from '#transport/subject.ts';
-import { failureOf, type ApiAddress, type Queried } from '#commands/account/api-request.ts';
+import { subjectOf } from '#transport/account-client.ts';
+import { settingsReply } from '#wire/ops/handover.ts';
 import { clientFailure, ownConnection } from '#commands/account/own-connection.ts';
 import { openEntry } from '#commands/audit/operation-entry.ts';
-import { actingFor } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { actingFor } from '#commands/interlock/audited.ts';
+import { admit, admitTo, asRun, nothingToCheck } from '#commands/interlock/interlock.ts';
+import { channelTo, streamClient, type ApiAddress } from '#commands/stream-client.ts';
 import type { DigestedMessage, Tried } from '#commands/verification/reader.ts';
 import { readDigests, type DigestRequest } from './read-digests.ts';
 import { readShortReplicas, type ReplicaCheck } from './short-replicas.ts';
 
-export interface ApiRequest {
-  readonly tokens: readonly string[];
-  readonly body: string;
-  readonly isChange: boolean;
+export interface SiteChange extends ApiRequest {
+  /** For a change that removes anything: the stream as the step has read it, or `null` if no server runs it. */
+  readonly seen?: StreamIdentity | null | undefined;
 }
 
 export interface SiteMessage {
@@ -36,6 +38,7 @@ export interface SiteMessage {
  */
 export interface HandoverSite {
   readonly request: (api: ApiAddress, request: ApiRequest) => Queried<Uint8Array>;
+  readonly change: (stream: StreamKey, request: SiteChange) => Queried<Uint8Array>;
   /** Publishes once, and resolves with the reply. */
   readonly publish: (account: AccountId, message: SiteMessage, deadline: DurationMs) => Queried<Uint8Array>;
   readonly digests: (request: DigestRequest) => Tried<readonly DigestedMessage[]>;
@@ -46,29 +49,30 @@ export interface HandoverSite {
   readonly audit: (person: string, operation: AuditedOperation) => Promise<boolean>;
 }
 
-/** A new group has to elect the leader that responds to a change, and a list waits 4 s for silent consumers (ms). */
-const deadlines = { read: 2000, list: 6000, change: 8000 };
-
-export function siteOf(deps: PipelineDeps): HandoverSite {
+export function siteOf(given: PipelineDeps): HandoverSite {
+  const deps = asRun(given);
   return {
-    async request({ account, domain }, { tokens, body, isChange }) {
-      const own = ownConnection(deps, account);
+    async request(api, request) {
+      const own = ownConnection(deps, api.account);
+      return own.ok ? channelTo(deps, api)(request) : own;
+    },
+    async change(stream, { seen, ...request }) {
+      const place = streamPlace(stream);
+      const own = ownConnection(deps, place.account);
       if (!own.ok) return own;
-      const prefix = deps.apiPrefix(account, domain);
-      if (prefix === null) return err({ kind: 'noAccess' });
-      const request = { subject: [...prefix, ...tokens], body };
-      if (!request.subject.every(isToken)) return err({ kind: 'unsendable' });
-      const over = deps.senders.over(account, request);
-      const answer = await (isChange
-        ? deps.senders.change(over === null ? request : { ...request, over }, deadlines.change)
-        : deps.senders.ask(account, request, tokens[1] === 'LIST' ? deadlines.list : deadlines.read));
-      return answer.ok ? ok(answer.value.payload) : err(failureOf(answer.error));
+      const admitted = await (seen
+        ? admitTo(deps, { stream, seen }, nothingToCheck)
+        : admit(deps, [stream], seen === null ? () => checkOnlyName(deps, place) : nothingToCheck));
+      return admitted.ok ? admitted.value.sender.channel(place)(request) : admitted;
     },
     async publish(account, message, deadline) {
-      const [own, subject] = [ownConnection(deps, account), subjectOf(message.subject)];
+      const own = ownConnection(deps, account);
       if (!own.ok) return own;
+      const subject = subjectOf(message.subject);
       if (subject === null) return err({ kind: 'unsendable' });
-      const answer = await sendOnce(own.value, deps.clock, { ...message, subject }, deadline);
+      const admitted = await admit(deps, [], nothingToCheck);
+      if (!admitted.ok) return admitted;
+      const answer = await admitted.value.sender.sendOnce(own.value, deps.clock, { ...message, subject }, deadline);
       return answer.ok ? answer : err(clientFailure(answer.error));
     },
     digests: (request) => readDigests(deps, request),
@@ -82,6 +86,12 @@ export function siteOf(deps: PipelineDeps): HandoverSite {
       return reason === null;
     },
   };
+}
+
+async function checkOnlyName(deps: PipelineDeps, place: StreamAddress): Queried<null> {
+  const found = await streamClient(deps, place).peek(settingsReply);
+  if (!found.ok) return found;
+  return found.value === null ? ok(null) : err({ kind: 'notSent', reason: 'streamReplaced' });
 }
 
 function factsOf(deps: PipelineDeps, { account, domain }: ApiAddress): DomainFacts {

@@ -5,7 +5,7 @@ import type { HandoverTally } from '#domain/handovers/handover.ts';
 import type { HandoverRecord } from '#domain/handovers/record.ts';
 import { mirrorSettings, provisionalSettings, settingsIn, temporarySettings } from '#domain/handovers/settings.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import type { HandoverAttempt, SiteStream } from './site-stream.ts';
+import { HandoverStream } from './handover-stream.ts';
 
 /** What a step works with. A step may be begun any number of times, and so looks at the streams before it changes them. */
 export interface HandoverContext {
@@ -13,16 +13,16 @@ export interface HandoverContext {
   readonly signal: AbortSignal;
   readonly record: HandoverRecord;
   /** The streams of the current leg. The one that gives is always in this cluster. */
-  readonly from: SiteStream;
-  readonly to: SiteStream;
+  readonly from: HandoverStream;
+  readonly to: HandoverStream;
   /** Changes the record. It is saved when the step ends. */
   readonly note: (change: Partial<HandoverRecord>) => void;
   /** The same, for what must be on disk before the step goes on. */
-  readonly save: (change: Partial<HandoverRecord>) => HandoverAttempt;
+  readonly save: (change: Partial<HandoverRecord>) => Promise<void>;
   readonly report: (done: number, of: number) => void;
 }
 
-export type Step = (context: HandoverContext) => HandoverAttempt;
+export type Step = (context: HandoverContext) => Promise<void>;
 
 export function tally({ record, note }: HandoverContext, change: Partial<HandoverTally>): void {
   note({ tally: { ...record.tally, ...change } });

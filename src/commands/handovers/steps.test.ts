@@ -12,9 +12,10 @@ import { scriptedSite, type ScriptedStreams } from '#testing/handovers/scripted-
 import { mirrorAgain } from './come-back-steps.ts';
 import { placeConsumers, resumeConsumers } from './consumer-steps.ts';
 import { deleteCopy } from './delete-copy.ts';
+import { HandoverStream } from './handover-stream.ts';
 import { deleteOriginal, keepOriginal } from './last-steps.ts';
 import type { HandoverSite } from './site.ts';
-import { SiteStream } from './site-stream.ts';
+import { attempt } from './step-error.ts';
 import type { HandoverContext, Step } from './step.ts';
 import { copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps.ts';
 import { reopen } from './take-back.ts';
@@ -36,7 +37,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
     },
   };
   const { signal } = new AbortController();
-  const patience = { clock, signal, ms: 1000 };
+  const patience = { clock, signal, timeout: 1000 };
   const { kind = 'convert', steps = conversionSteps('mirror', 1), verifiedTo = 0, lastSeq = 0 } = planned;
   const record = {
     id: 'run',
@@ -54,11 +55,11 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
     placed: [],
     tally: {},
   };
-  const [from, to] = ['OLD', 'NEW'].map((stream) => new SiteStream(site, keyOf(stream), patience));
+  const [from, to] = ['OLD', 'NEW'].map((stream) => new HandoverStream(site, keyOf(stream), patience));
   const ignore = () => undefined;
-  const save = (change: object) => (Object.assign(record, change), Promise.resolve(ok(null)));
+  const save = (change: object) => (Object.assign(record, change), Promise.resolve());
   const context = { deps: { clock }, signal, record, from, to, note: ignore, report: ignore, save };
-  return step(context as unknown as HandoverContext);
+  return attempt(() => step(context as unknown as HandoverContext));
 }
 
 const old = { name: 'OLD', subjects: ['s.>'], retention: 'limits', max_msgs: 10, deny_purge: true, metadata: {} };
@@ -74,7 +75,7 @@ async function take(step: Step, name: HandoverStep['name'], streams: Record<stri
   const planned = { old, wanted, ...(kind === 'failOver' && failover) };
   // A replicated stream has no leader until an update has started its other replica.
   const world: ScriptedStreams = { streams, leaderless: Object.keys(streams) };
-  expect(await scriptedStep(step, name, planned, world)).toEqual(ok(null));
+  expect(await scriptedStep(step, name, planned, world)).toEqual(ok(undefined));
   return { ...world.deleted, ...streams };
 }
 
@@ -123,7 +124,7 @@ describe('a copy that an earlier attempt has compared', () => {
   const streams = () => ({ OLD: { ...old, ...edit }, NEW: { ...mirror, ...edit } });
 
   it.for([
-    { copied: all, outcome: ok(null) },
+    { copied: all, outcome: ok(undefined) },
     { copied: all.filter((seq) => seq !== 7), outcome: err({ kind: 'differs', sequence: 7 }) },
   ])('is compared again, because a person may have removed messages from it (%#)', async ({ copied, outcome }) => {
     const world = { streams: streams(), messages: { OLD: all, NEW: copied } };
@@ -132,7 +133,7 @@ describe('a copy that an earlier attempt has compared', () => {
 
   it('differs once the planned limit, which was sent to start its replica, has removed messages', async () => {
     const world = { streams: streams(), messages: { OLD: all, NEW: all }, unstarted: ['NEW'] };
-    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(null));
+    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(undefined));
     expect(await scriptedStep(verifyCopy, 'verify', record, world)).toEqual(err({ kind: 'differs', sequence: 1 }));
   });
 });
@@ -162,7 +163,7 @@ it('removes from a snapshot what has been removed from the closed original since
   const restored = closedSettings(provisional, 'run');
   const world = { streams: { OLD: closedOld, NEW: restored }, messages: { OLD: [3, 5], NEW: [1, 2, 3, 4, 5] } };
   const record = { old, wanted, lastSeq: 5, steps: conversionSteps('snapshot', 1) };
-  expect(await scriptedStep(openCopy, 'open', record, world)).toEqual(ok(null));
+  expect(await scriptedStep(openCopy, 'open', record, world)).toEqual(ok(undefined));
   expect(world.messages.NEW).toEqual([3, 5]);
 });
 
@@ -176,13 +177,13 @@ describe('after a crash', () => {
 
   it('starts the replica of a mirror that exists, and does not create that mirror again', async () => {
     const world: ScriptedStreams = { streams: { OLD: old, NEW: copy }, unstarted: ['NEW'] };
-    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(null));
+    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(undefined));
     expect(world).toMatchObject({ streams: { NEW: copy }, unstarted: [] });
   });
 
   it('deletes such a mirror when the conversion is cancelled', async () => {
     const world: ScriptedStreams = { streams: { OLD: old, NEW: copy }, unstarted: ['NEW'] };
-    expect(await scriptedStep(deleteCopy, 'mirror', record, world)).toEqual(ok(null));
+    expect(await scriptedStep(deleteCopy, 'mirror', record, world)).toEqual(ok(undefined));
     expect(world.streams).toEqual({ OLD: old });
   });
 
@@ -207,20 +208,20 @@ describe('after a crash', () => {
   it('deletes the name that an abandoned restore has left', async () => {
     const world = { streams: { OLD: closedOld, NEW: closedSettings(promoted, 'run-0-to') }, unstarted: ['NEW'] };
     const bySnapshot = { ...record, steps: conversionSteps('snapshot', 1) };
-    expect(await scriptedStep(deleteCopy, 'snapshot', bySnapshot, world)).toEqual(ok(null));
+    expect(await scriptedStep(deleteCopy, 'snapshot', bySnapshot, world)).toEqual(ok(undefined));
     expect(world.streams).toEqual({ OLD: closedOld });
   });
 
   it('goes on with a mirror whose creation got no response, although servers refuse to create it twice', async () => {
     const world = { streams: { OLD: old }, losesCreateReply: true };
-    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(null));
+    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(undefined));
     expect(world.streams).toEqual({ OLD: old, NEW: copy });
   });
 
   it('does the same when it makes an old origin a mirror', async () => {
     const again = { name: 'OLD', mirror: { name: 'NEW' } };
     const world = { streams: { NEW: { ...old, name: 'NEW' } }, losesCreateReply: true };
-    expect(await scriptedStep(mirrorAgain, 'mirrorAgain', { old, wanted: again }, world)).toEqual(ok(null));
+    expect(await scriptedStep(mirrorAgain, 'mirrorAgain', { old, wanted: again }, world)).toEqual(ok(undefined));
     expect(world.streams).toMatchObject({ OLD: again });
   });
 

@@ -1,8 +1,8 @@
 import { systemAccountFromVarz } from '#collect/access/identity.ts';
 import type { AccountId } from '#domain/base/ids.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err } from '#lib/result.ts';
 import type { Transport } from '#transport/transport.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 

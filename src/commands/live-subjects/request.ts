@@ -1,11 +1,12 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import type { RequestEnding, SubjectRequestArgs } from '#domain/live-subjects/request.ts';
 import { matchesStreamSubjects } from '#domain/publishing/publish-subject.ts';
-import { err, ok } from '#lib/result.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { ok } from '#lib/result.ts';
 import { readHeaderBlock } from '#wire/ops/stored-message.ts';
-import { isRefusal, type Queried } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { countHarmless, readTarget } from '#commands/publishing/harmless.ts';
+import { admit, admitTo } from '#commands/interlock/interlock.ts';
+import { countHarmless } from '#commands/publishing/harmless.ts';
+import { nullIf } from '#commands/stream-client.ts';
 import { destinationOf, sendAndListen } from './send.ts';
 
 /** Sends a request once, and takes its first reply. */
@@ -16,12 +17,12 @@ export async function request(
 ): Queried<RequestEnding> {
   const destination = await destinationOf(deps, args, signal);
   if (!destination.ok) return destination;
-  const harm = await harmToStream(deps, args);
-  if (harm !== null) return err(harm);
+  const admitted = await admit(deps, [], () => checkStreams(deps, args));
+  if (!admitted.ok) return admitted;
   const { headers, body, wait } = args;
   const sentAt = deps.clock.now();
   const endings: RequestEnding[] = [];
-  const sent = await sendAndListen(deps, destination.value, {
+  const sent = await sendAndListen(deps, admitted.value.sender, destination.value, {
     message: (reply) => ({ headers, body, reply }),
     wait,
     take: ({ noResponders, payload, headerBlock = new Uint8Array() }) => {
@@ -37,12 +38,12 @@ export async function request(
 }
 
 /** A stream that listens on the subject stores the request like any other message. */
-async function harmToStream(deps: PipelineDeps, args: SubjectRequestArgs): Promise<AccountQueryFailure | null> {
+async function checkStreams(deps: PipelineDeps, args: SubjectRequestArgs): Queried<null> {
   for (const { key, account, config } of deps.model()?.streams.values() ?? []) {
     if (account !== args.account || !matchesStreamSubjects(config?.subjects ?? [], args.subject)) continue;
-    const target = await readTarget(deps, key);
-    const harmless = target.ok ? await countHarmless(deps, target.value, [args]) : target;
-    if (!harmless.ok && !isRefusal(harmless.error, 'streamNotFound')) return harmless.error;
+    const harmless = await admitTo(deps, { stream: key }, (target) => countHarmless(deps, target, [args]));
+    const checked = nullIf(harmless, 'streamNotFound');
+    if (!checked.ok) return checked;
   }
-  return null;
+  return ok(null);
 }

@@ -1,15 +1,16 @@
 import type { DurationMs } from '#domain/base/time.ts';
 import { sendingRefusal, type SubjectRequestArgs } from '#domain/live-subjects/request.ts';
 import { headerFault } from '#domain/publishing/publish.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
-import { nativeOf, publishOver, subjectOf, type ClientMessage } from '#transport/account-client.ts';
+import { nativeOf, subjectOf, type ClientMessage } from '#transport/account-client.ts';
 import type { LinkMessage } from '#transport/link.ts';
 import { openReplyInbox } from '#transport/shared-inbox.ts';
 import type { Subject } from '#transport/subject.ts';
 import type { Transport, Unsubscribe } from '#transport/transport.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { clientFailure } from '#commands/account/own-connection.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import type { Sender } from '#commands/interlock/interlock.ts';
 import { accountLink } from './account-link.ts';
 
 interface Destination {
@@ -43,6 +44,7 @@ interface Sending {
 /** Publishes once, and resolves with the last response or when the time is up. */
 export async function sendAndListen(
   { clock }: PipelineDeps,
+  sender: Sender,
   { transport, subject }: Destination,
   { message, wait, take }: Sending,
 ): Queried<null> {
@@ -64,7 +66,7 @@ export async function sendAndListen(
       clock.after(wait, () => end(ok(null))),
     );
     const { reply, ...rest } = message(inbox.subject);
-    const error = publishOver(transport, connected.value, { subject, ...rest }, reply);
+    const error = sender.publishOver(transport, connected.value, { subject, ...rest }, reply);
     if (error !== null) end(err(clientFailure(error)));
   });
   return ended.finally(() => undo.forEach((one) => one()));

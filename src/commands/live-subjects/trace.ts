@@ -8,10 +8,11 @@ import {
   type TraceReport,
 } from '#domain/live-subjects/trace.ts';
 import { doubtfulServers } from '#domain/live-subjects/trace-versions.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { traceReport } from '#wire/ops/trace-report.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { admit, nothingToCheck } from '#commands/interlock/interlock.ts';
 import { readLinks } from './read-links.ts';
 import { destinationOf, sendAndListen } from './send.ts';
 
@@ -30,6 +31,8 @@ export async function trace(
   if (!destination.ok) return destination;
   if (deps.level === 'account') return ok({ kind: 'refused', servers: [] });
   const { transport } = destination.value;
+  const admitted = await admit(deps, [], nothingToCheck);
+  if (!admitted.ok) return admitted;
   const links = await readLinks(
     deps,
     (lists) => !transport.server || doubtfulServers(transport.server, lists).length === 0,
@@ -40,7 +43,7 @@ export async function trace(
   const isTenant = service?.tenant !== undefined;
   if (servers.length > 0) return ok({ kind: 'refused', servers: isTenant ? [] : servers });
   const reports: TraceReport[] = [];
-  const sent = await sendAndListen(deps, destination.value, {
+  const sent = await sendAndListen(deps, admitted.value.sender, destination.value, {
     message: (inbox) => ({
       headers: [
         ['Nats-Trace-Dest', inbox],

@@ -10,12 +10,12 @@ import {
   maxWatchLag,
   type SubjectWatchArgs,
 } from '#domain/live-subjects/watch.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { filterOf, listen } from '#transport/account-listen.ts';
 import type { ServerLink } from '#transport/link.ts';
 import type { Subject } from '#transport/subject.ts';
 import type { Transport, Unsubscribe } from '#transport/transport.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { firstRevision, type JobContext, type JobStarter } from '#commands/account/jobs.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { accountLink } from './account-link.ts';

@@ -1,7 +1,7 @@
 import { add, compare, type Count } from '#domain/base/count.ts';
 import type { StreamAddress } from '#domain/base/ids.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { getMessage } from './message.ts';
 

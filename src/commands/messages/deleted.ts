@@ -1,10 +1,11 @@
 import { binsOf, longestRanges, maxDeletedListed, rangesOf, rangesShown } from '#domain/messages/reading/deleted.ts';
 import type { DeletedMap } from '#domain/messages/reading/messages.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
 import { deletedDetailsReply } from '#wire/ops/stream-content.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import { streamClient } from '#commands/stream-client.ts';
 import { streamFacts } from './stream-facts.ts';
 
 /** A list of half a million sequences takes a while (ms). */
@@ -17,9 +18,7 @@ export async function deleted(deps: PipelineDeps, { stream }: { readonly stream:
   if (!facts.ok) return facts;
   const { firstSeq, lastSeq, deleted: count } = facts.value;
   if (count > maxDeletedListed) return ok({ firstSeq, lastSeq, count, lost: null, map: { kind: 'tooMany' } });
-  const details = await requestStreamInfo(
-    deps,
-    place,
+  const details = await streamClient(deps, place).info(
     deletedDetailsReply,
     '{"deleted_details":true}',
     detailsDeadline,

@@ -10,10 +10,10 @@ import {
 import { add, approximate, compare, max, subtract } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
 import { isSubject } from '#domain/base/subjects.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { confirmGaps } from './confirm-gaps.ts';
 import { batchBytes, scanLeader, scanReplicas, type ScanRequest, type ScanResult } from './scan-forward.ts';
 import { streamFacts } from './stream-facts.ts';

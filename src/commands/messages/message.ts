@@ -2,10 +2,10 @@ import type { MessageAt, StreamMessage } from '#domain/messages/reading/messages
 import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import { isSubject } from '#domain/base/subjects.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { storedMessageReply, type StoredMessage } from '#wire/ops/stored-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { isRefusal, type Queried } from '#commands/account/api-request.ts';
 import { decompressBody } from './decompress-body.ts';
 import { requestMessage } from './request-message.ts';
 
@@ -42,9 +42,7 @@ export async function getMessage(
   // One of several replicas may have lost the messages that it skips.
   const fromReplica = (found: StoredMessage, isOnlyReplica: boolean) =>
     isOnlyReplica || found.seq === (query.seq ?? found.seq) ? found : null;
-  const answer = await requestMessage(deps, place, { body: bodyOf(query), family: storedMessageReply, fromReplica });
-  if (answer.ok) return answer;
-  return isRefusal(answer.error, 'messageNotFound') ? ok(null) : answer;
+  return requestMessage(deps, place, { body: bodyOf(query), family: storedMessageReply, fromReplica });
 }
 
 /** Builds the JSON by hand, because a sequence may be too large for a JavaScript number. */

@@ -3,13 +3,14 @@ import { approximate } from '#domain/base/count.ts';
 import { streamKey, streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { Transport } from '#transport/transport.ts';
 import type { Family } from '#wire/decoded.ts';
 import { readSingleDirectReply } from '#wire/ops/direct-reply.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
-import { requestApi, type Queried } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { accountClient, nullIf } from '#commands/stream-client.ts';
 import { streamFacts } from './stream-facts.ts';
 
 /**
@@ -44,12 +45,12 @@ export interface MessageRequest<Value> {
   readonly fromReplica: (message: StoredMessage, isOnlyReplica: boolean) => Value | null;
 }
 
-/** Asks the leader for one message, unless its reply would close a leaf node connection. */
+/** Asks the leader for one message, unless its reply would close a leaf node connection. `null`: there is none. */
 export async function requestMessage<Value>(
   deps: PipelineDeps,
   place: StreamAddress,
   request: MessageRequest<Value>,
-): Queried<Value> {
+): Queried<Value | null> {
   if (!isInOtherDomain(deps, place)) return askLeader(deps, place, request);
   const before = await recentFacts(deps, place);
   if (!before.ok) return before;
@@ -95,8 +96,9 @@ async function askDirectly<Value>(
   return isLarge ? tooLargeForLeaf : null;
 }
 
-function askLeader<Value>(deps: PipelineDeps, place: StreamAddress, { body, family }: MessageRequest<Value>) {
-  return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, family, deadline);
+async function askLeader<Value>(deps: PipelineDeps, place: StreamAddress, { body, family }: MessageRequest<Value>) {
+  const tokens = ['STREAM', 'MSG', 'GET', place.name];
+  return nullIf(await accountClient(deps, place).request(tokens, body, family, deadline), 'messageNotFound');
 }
 
 /** Only another domain is named in the prefix. */

@@ -2,6 +2,8 @@ import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import { add, compare, type Count } from '#domain/base/count.ts';
 import type { StreamAddress } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { failureOf } from '#collect/jetstream/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { isToken } from '#transport/subject.ts';
 import type { Reply } from '#transport/transport.ts';
@@ -9,7 +11,6 @@ import { readDirectReply, type DirectReply } from '#wire/ops/direct-reply.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { AccountConnections } from '#commands/account-connections.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { failureOf, type Queried } from '#commands/account/api-request.ts';
 import { bodyOf, getMessage, type MessageQuery } from './message.ts';
 
 /** Which messages to read, oldest first. */

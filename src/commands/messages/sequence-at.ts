@@ -1,9 +1,9 @@
 import { add, compare, max, subtract, type Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import type { ServerMs } from '#domain/base/time.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import type { Queried } from '#commands/account/api-request.ts';
 import { getMessage } from './message.ts';
 import { streamFacts } from './stream-facts.ts';
 

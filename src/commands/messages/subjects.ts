@@ -9,11 +9,12 @@ import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '#domain/
 import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import { isSubject } from '#domain/base/subjects.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { subjectsReply } from '#wire/ops/stream-content.ts';
 import type { AccountConnections } from '#commands/account-connections.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 /**
  * A page of 100,000 subjects is about 4 MB, and the server rebuilds the list for each page (ms).
@@ -85,7 +86,7 @@ async function readMore(
   for (;;) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const body = JSON.stringify({ subjects_filter: filter, ...(next === 0 ? {} : { offset: next }) });
-    const answer = await requestStreamInfo(deps, place, subjectsReply, body, pageDeadline);
+    const answer = await streamClient(deps, place).info(subjectsReply, body, pageDeadline);
     if (!answer.ok) return answer;
     const { subjects: page, total } = answer.value;
     for (const [subject, count] of page) entries.set(subject, count);

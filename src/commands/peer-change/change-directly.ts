@@ -2,7 +2,7 @@ import type { Baseline } from '#domain/actions/arrival/baseline.ts';
 import type { ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { runCommand, verifyAgain, type Deliver } from '#commands/run.ts';
+import { runCommand, send, verify } from '#commands/run.ts';
 import type { DataVerdict } from './compare-data.ts';
 import { followCopies } from './follow-copies.ts';
 import { stillRunning, type ChangeProgress } from './progress.ts';
@@ -20,17 +20,17 @@ const comparisonTime: DurationMs = 45_000;
 export async function changeDirectly(
   deps: PipelineDeps,
   confirmed: ConfirmedPlan,
-  deliver: Deliver,
   progress: ChangeProgress,
 ): Promise<Outcome> {
   const { clock } = deps;
   const takeBaselines = await prepareBaselines(deps, confirmed.command);
   const sent: { plan: Plan; baselines: readonly Baseline[]; at: number }[] = [];
-  const first = await runCommand(deps, confirmed, progress.isCalledOff, (plan) => {
+  const first = await runCommand(deps, confirmed, progress.isCalledOff, (admitted) => {
+    const { plan } = admitted;
     // The stream has changed since it was planned, and now needs temporary settings.
     if (plan.detour !== undefined) return Promise.resolve({ kind: 'aborted', reason: 'planChanged' });
     sent.push({ plan, baselines: takeBaselines(plan), at: clock.now() });
-    return deliver(plan);
+    return send(admitted);
   });
   const [request] = sent;
   if (request === undefined || first.kind === 'aborted' || first.kind === 'failed') return first;
@@ -44,7 +44,7 @@ export async function changeDirectly(
   const data = await followCopies(deps, baselines, progress, kind === 'streamUpdate' && plan.removes !== undefined);
   stopTimer();
   const peers =
-    first.kind === 'notVerified' && data === 'whole' ? await verifyAgain(deps, plan, progress.isCalledOff) : first;
+    first.kind === 'notVerified' && data === 'whole' ? await verify(deps, plan, at, progress.isCalledOff) : first;
   return withData(peers.kind === 'verified' ? { ...peers, tookMs: clock.now() - at } : peers, data);
 }
 

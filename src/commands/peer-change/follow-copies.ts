@@ -4,6 +4,7 @@ import { isAtRest, leaderOf, peersOf } from '#domain/actions/preconditions/group
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { processSince } from '#domain/cluster/model/identity.ts';
 import { isNotResponding } from '#domain/cluster/model/presence.ts';
 import { sleep } from '#lib/waiting.ts';
 import { hasFault } from '#domain/base/version.ts';
@@ -49,12 +50,13 @@ export async function followCopies(
 async function awaitRest(
   deps: PipelineDeps,
   baselines: readonly Baseline[],
-  { tell, isAbandoned }: ChangeProgress,
+  { tell, signal }: ChangeProgress,
 ): Promise<readonly Baseline[] | null> {
   const { clock } = deps;
   const streams = baselines.map(({ stream }) => stream);
   let [readAt, copyingAt] = [clock.now(), clock.now()];
   let obstacle: Outcome | null = null;
+  const isAbandoned = () => signal.aborted;
   while (!isAbandoned() && clock.now() - copyingAt < patience) {
     const model = deps.model();
     const resting = baselines.filter((baseline) => model?.link === 'live' && canBeCompared(model, baseline));
@@ -64,7 +66,7 @@ async function awaitRest(
       if (obstacle !== null) tell(stillRunning);
       [copyingAt, obstacle] = [clock.now(), null];
     } else if (clock.now() - copyingAt > obstacleTime) tell((obstacle = obstacles[0] ?? stillRunning));
-    await sleep(clock, lookEvery);
+    await sleep(clock, lookEvery, signal);
     if (clock.now() - readAt < readEvery || isAbandoned()) continue;
     await readStreams(deps, streams);
     readAt = clock.now();
@@ -81,9 +83,9 @@ function canBeCompared(model: ClusterModel, baseline: Baseline): boolean {
 function mayLoseReplica(model: ClusterModel | null, { stream: { key }, at }: Baseline): boolean {
   const stream = model?.streams.get(key);
   if (!model || stream === undefined) return false;
-  const mayDeleteIt = ({ version, upSince, isStartOutdated }: ServerModel) =>
-    hasFault(version, 'updateForgotten') &&
-    (isStartOutdated ?? (upSince !== null && upSince > at && model.now - upSince < orphanTime));
+  const mayDeleteIt = (server: ServerModel) =>
+    hasFault(server.version, 'updateForgotten') &&
+    processSince(server, Math.max(at, model.now - orphanTime)) === 'replaced';
   return peersOf(stream)
     .flatMap((name) => model.servers.get(name) ?? [])
     .some(mayDeleteIt);

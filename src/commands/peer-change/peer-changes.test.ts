@@ -121,7 +121,7 @@ describe('an R2 interest stream on 2.15', () => {
     const one = await session({ copies: ['n1', 'n3'], config: { retention: 'interest', duplicate_window: 120e9 } });
     const { stream, transport } = one;
     const sent: string[] = [];
-    transport.change = (subject, body) => {
+    transport.sendChange = (subject, body) => {
       const isUpdate = subject.includes('.UPDATE.');
       if (isUpdate) stream.config = JSON.parse(body) as Record<string, unknown>;
       else if (moves) stream.copies.splice(1, 1, 'n4');
@@ -164,7 +164,7 @@ describe('an R2 interest stream on 2.15', () => {
 
   it('may keep temporary settings that were sent and have not shown yet', async () => {
     const { plan, run, transport } = await moving(true);
-    transport.change = () => Promise.resolve(accepted);
+    transport.sendChange = () => Promise.resolve(accepted);
     expect(await run(await plan(move))).toMatchObject({ value: { kind: 'notVerified', reason: 'settingsLeft' } });
   });
 
@@ -175,7 +175,7 @@ describe('an R2 interest stream on 2.15', () => {
     await clock.advance(60_000);
     expect(sent).toEqual(['update limits', 'move limits']);
     const scale = await plan({ kind: 'streamScale', stream: move.stream, replicas: 1 });
-    expect(await run(scale)).toMatchObject({ value: { kind: 'aborted', reason: 'changing' } });
+    expect(await run(scale)).toMatchObject({ value: { kind: 'aborted', reason: 'heldByRun' } });
     stream.behind.clear();
     await clock.advance(20_000);
     expect(sent.at(-1)).toBe('update interest');

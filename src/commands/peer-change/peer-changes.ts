@@ -1,11 +1,10 @@
 import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
-import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { RunState } from '#domain/runs/run.ts';
-import { sleep } from '#lib/waiting.ts';
+import { waitUntil } from '#lib/waiting.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { send } from '#commands/run.ts';
 import { changeDirectly } from './change-directly.ts';
 import { isRunning, type ChangeProgress } from './progress.ts';
 import { takeDetour } from './take-detour.ts';
@@ -17,20 +16,13 @@ export interface RunDeps extends PipelineDeps {
   readonly peerChanges: PeerChanges;
 }
 
-export interface PeerChangeOrder {
-  /** The engine's own plan, with the basis that was confirmed. */
-  readonly plan: Plan;
-  /** Takes the checked plan just before its first request is sent, and returns an outcome if it must not be. */
-  readonly admit: (plan: Plan) => Outcome | null;
-  readonly isCalledOff?: () => boolean;
-}
-
 interface Followed {
-  readonly isDetour: boolean;
   /** `null` until there is an outcome, be it only that the change is still running. */
   outcome: Outcome | null;
   isOver: boolean;
-  isAbandoned: boolean;
+  /** The steps of a detour rely on each other, also while the stream looks as if nothing were going on. */
+  isDetour: boolean;
+  readonly abandoned: AbortController;
 }
 
 /**
@@ -40,33 +32,34 @@ interface Followed {
 export class PeerChanges {
   /** The latest change of each stream or, under `null`, of a whole server. */
   readonly #latest = new Map<StreamKey | null, Followed>();
-  #isStopped = false;
+  readonly #stopped = new AbortController();
 
-  run(deps: PipelineDeps, order: PeerChangeOrder): Promise<Outcome> {
-    const { plan, admit, isCalledOff = () => false } = order;
-    const earlier = this.#latest.get(streamOf(plan.command));
-    // The steps of a detour rely on each other, also while the stream looks as if nothing were going on.
-    if (earlier?.isDetour && !earlier.isOver && plan.command.kind !== 'streamCancelMove')
-      return Promise.resolve({ kind: 'aborted', reason: 'changing' });
-    const followed: Followed = {
-      isDetour: plan.detour !== undefined,
-      outcome: null,
-      isOver: false,
-      isAbandoned: false,
-    };
-    if (plan.command.kind !== 'streamCancelMove') this.#latest.set(streamOf(plan.command), followed);
-    const isAbandoned = () => this.#isStopped || followed.isAbandoned;
+  /** Whether a change that is listed as a run, or a detour, has the stream to itself. */
+  holds(stream: StreamKey): boolean {
+    const followed = this.#latest.get(stream);
+    return followed?.isOver === false && (followed.isDetour || followed.outcome !== null);
+  }
+
+  /** `plan`: the engine's own. */
+  run(deps: PipelineDeps, plan: Plan, confirmed: ConfirmedPlan, isCalledOff = () => false): Promise<Outcome> {
+    const stream = streamOf(plan.command);
+    const followed: Followed = { outcome: null, isOver: false, isDetour: false, abandoned: new AbortController() };
+    if (plan.command.kind !== 'streamCancelMove') {
+      if (this.#latest.get(stream)?.isDetour && stream !== null && this.holds(stream))
+        return Promise.resolve({ kind: 'aborted', reason: 'heldByRun' });
+      this.#latest.set(stream, followed);
+    }
+    const signal = AbortSignal.any([this.#stopped.signal, followed.abandoned.signal]);
     return new Promise((resolve, reject) => {
       const tell = (outcome: Outcome) => {
         if (followed.outcome === null && !followed.isOver) listAsRun(deps, plan, followed);
         followed.outcome = outcome;
         resolve(outcome);
       };
-      const progress: ChangeProgress = { tell, isAbandoned, isCalledOff: () => isCalledOff() || isAbandoned() };
-      const deliver = async (fresh: Plan) => admit(fresh) ?? send(deps, fresh);
+      const progress: ChangeProgress = { tell, signal, isCalledOff: () => isCalledOff() || signal.aborted };
       const work = plan.detour
-        ? takeDetour(deps, plan, admit, progress)
-        : changeDirectly(deps, plan, deliver, progress);
+        ? takeDetour(deps, confirmed, () => (followed.isDetour = true), progress)
+        : changeDirectly(deps, confirmed, progress);
       const end = (outcome: Outcome) => {
         followed.isOver = true;
         tell(outcome);
@@ -77,19 +70,23 @@ export class PeerChanges {
 
   /** Waits while the command's change is still running, and resolves with its outcome by then. */
   async finish(
-    { clock }: PipelineDeps,
+    { clock, signal }: PipelineDeps,
     command: Command,
     outcome: Outcome,
     isCalledOff: () => boolean,
   ): Promise<Outcome> {
     const followed = this.#latest.get(streamOf(command));
     if (followed === undefined || !isRunning(outcome)) return outcome;
-    while (!followed.isOver && isRunning(followed.outcome ?? outcome) && !isCalledOff()) await sleep(clock, lookEvery);
-    return followed.outcome ?? outcome;
+    const wait = { clock, signal, timeout: Infinity, pause: lookEvery };
+    return waitUntil(
+      wait,
+      () => followed.outcome ?? outcome,
+      (latest) => followed.isOver || !isRunning(latest) || isCalledOff(),
+    );
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopped.abort();
   }
 }
 
@@ -97,8 +94,8 @@ function streamOf(command: Command): StreamKey | null {
   return 'stream' in command ? command.stream : null;
 }
 
-function runStateOf({ isOver, isAbandoned, outcome }: Followed): RunState {
-  if (isAbandoned) return isOver ? 'cancelled' : 'cancelling';
+function runStateOf({ isOver, abandoned, outcome }: Followed): RunState {
+  if (abandoned.signal.aborted) return isOver ? 'cancelled' : 'cancelling';
   if (!isOver) return 'running';
   return outcome?.kind === 'verified' ? 'done' : 'stopped';
 }
@@ -122,7 +119,8 @@ function listAsRun({ listRun, audit, clock, tenant }: PipelineDeps, plan: Plan, 
           { command: plan.command, state: isOver && outcome ? stepStateOf(outcome) : { kind: 'running' as const } },
         ];
       },
-      cancel: () => (followed.isAbandoned = true),
+      holds: () => (followed.isOver ? [] : [stream]),
+      cancel: () => followed.abandoned.abort(),
     },
   );
 }

@@ -13,5 +13,5 @@ export interface ChangeProgress {
   /** The change is no longer wanted. What was sent is still followed, and temporary settings are still set back. */
   readonly isCalledOff: () => boolean;
   /** Nothing more may be read or sent. */
-  readonly isAbandoned: () => boolean;
+  readonly signal: AbortSignal;
 }

@@ -2,32 +2,24 @@ import type { ArrivalReading } from '#domain/actions/arrival/arrival.ts';
 import { isAtRest, isInSync } from '#domain/actions/preconditions/group.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { sleep } from '#lib/waiting.ts';
+import { waitUntil } from '#lib/waiting.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import type { ChangeProgress } from './progress.ts';
 import { readStreams } from './reading.ts';
 
-const firstPause: DurationMs = 100;
-const longestPause: DurationMs = 5000;
 /** The copying is over by now, so this only has to cover elections and the restart of a server (ms). */
-const patience: DurationMs = 120_000;
+const timeout: DurationMs = 120_000;
 
 /** Waits until every replica of the stream and of its durable consumers is in sync. Resolves with whether they are. */
-export async function awaitSettled(
-  deps: PipelineDeps,
-  key: StreamKey,
-  { isAbandoned }: ChangeProgress,
-): Promise<boolean> {
-  const { clock } = deps;
-  const endsAt = clock.now() + patience;
-  for (let pause = firstPause; !isAbandoned() && clock.now() < endsAt; pause = Math.min(pause * 2, longestPause)) {
+export async function awaitSettled(deps: PipelineDeps, key: StreamKey, { signal }: ChangeProgress): Promise<boolean> {
+  const look = async () => {
     const stream = deps.model()?.streams.get(key);
-    if (stream === undefined) return false;
+    if (stream === undefined || signal.aborted) return false;
     const reading = (await readStreams(deps, [stream])).get(key);
-    if (reading !== undefined && isSettled(reading)) return true;
-    await sleep(clock, pause);
-  }
-  return false;
+    return (reading !== undefined && isSettled(reading)) || null;
+  };
+  const wait = { clock: deps.clock, signal, timeout, pause: 100, maxPause: 5000 };
+  return (await waitUntil(wait, look, (seen) => seen !== null)) ?? false;
 }
 
 function isSettled({ stream, consumers, listed }: ArrivalReading): boolean {

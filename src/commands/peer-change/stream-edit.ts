@@ -4,14 +4,14 @@ import { readRequestedConfig } from '#domain/config/schema/compare-config.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { readStreamConfig } from '#domain/config/stream/wire.ts';
 import { streamDetailReply } from '#wire/ops/stream-detail.ts';
-import { requestStreamInfo } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 type Change = (config: StreamConfig) => StreamConfig;
 
 /** The update that applies a change to the stream's current configuration. `null`: that cannot be read. */
 export async function editOf(deps: PipelineDeps, stream: StreamKey, change: Change): Promise<StreamUpdate | null> {
-  const info = await requestStreamInfo(deps, streamPlace(stream), streamDetailReply);
+  const info = await streamClient(deps, streamPlace(stream)).info(streamDetailReply);
   return info.ok ? streamUpdateOf(stream, info.value, change) : null;
 }
 

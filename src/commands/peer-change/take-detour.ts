@@ -3,13 +3,17 @@
  * audited, sent once and verified. Whatever becomes of the steps in between, the real settings are set back as soon as
  * that is safe. They are noted in the stream's metadata, so a finding says what is left if this process ends first.
  */
-import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { Command, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import { changesPeers, verifyDeadlineOf } from '#domain/actions/rules/actions.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
+import { uncounted } from '#domain/config/removal/removal.ts';
 import { withLimitsRetention, withRealSettings } from '#domain/config/stream/temporary.ts';
-import { runAudited } from '#commands/audited.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { planUnattended, recheck, runCommand, send } from '#commands/run.ts';
+import { admitAction } from '#commands/interlock/action.ts';
+import { runAudited } from '#commands/interlock/audited.ts';
+import { asRun } from '#commands/interlock/interlock.ts';
+import { planUnattended } from '#commands/plan.ts';
+import { runCommand } from '#commands/run.ts';
 import { changeDirectly, withData } from './change-directly.ts';
 import { followCopies } from './follow-copies.ts';
 import { stillRunning, type ChangeProgress } from './progress.ts';
@@ -27,25 +31,26 @@ interface Journey {
   readonly progress: ChangeProgress;
 }
 
-/** `admit`: takes the checked plan just before its first request is sent, and returns an outcome if it must not be. */
+/** `hold`: called once the change is admitted, from when no other may touch the stream. */
 export async function takeDetour(
   deps: PipelineDeps,
   confirmed: ConfirmedPlan,
-  admit: (plan: Plan) => Outcome | null,
+  hold: () => void,
   progress: ChangeProgress,
 ): Promise<Outcome> {
   const { clock } = deps;
   const takeBaselines = await prepareBaselines(deps, confirmed.command);
-  const checked = await recheck(deps, confirmed, progress.isCalledOff);
+  const checked = await admitAction(deps, confirmed, progress.isCalledOff);
   if (!checked.ok) return { kind: 'aborted', reason: checked.error };
-  const plan = checked.value;
+  const { plan } = checked.value;
   const { command, detour } = plan;
   if (detour === undefined || !('stream' in command)) return { kind: 'aborted', reason: 'planChanged' };
-  const [journey, baselines, begun] = [{ deps, stream: command.stream, progress }, takeBaselines(plan), clock.now()];
+  hold();
+  const journey = { deps: asRun(deps), stream: command.stream, progress };
+  const baselines = takeBaselines(plan);
+  const begun = clock.now();
   const opening = await editOf(deps, command.stream, withLimitsRetention);
   if (opening === null) return notSent;
-  const refused = admit(plan);
-  if (refused !== null) return refused;
   const stopTimer = clock.after(verifyDeadlineOf(plan), () => progress.tell(stillRunning));
   try {
     const opened = await step(journey, opening);
@@ -75,7 +80,7 @@ async function changeMeanwhile(journey: Journey, command: Command): Promise<Outc
  */
 async function setBack(journey: Journey): Promise<boolean> {
   const { deps, stream, progress } = journey;
-  const always = { ...journey, progress: { ...progress, isCalledOff: progress.isAbandoned } };
+  const always = { ...journey, progress: { ...progress, isCalledOff: () => progress.signal.aborted } };
   let isRequested = false;
   for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
     if (!(await awaitSettled(deps, stream, progress))) return false;
@@ -92,14 +97,12 @@ async function setBack(journey: Journey): Promise<boolean> {
 
 async function step({ deps, progress }: Journey, command: Command): Promise<Outcome> {
   const plan = await planUnattended(deps, command);
+  // Interest retention removes what has been acknowledged meanwhile, as it would have without the detour.
+  const confirmed = { ...plan, removes: uncounted };
   // The check before sending waits out a refusal that an election has caused, and returns any other.
-  return runAudited(deps, plan, (record) => {
-    const deliver = (fresh: Plan) => {
-      record(fresh);
-      return send(deps, fresh);
-    };
-    return changesPeers(command, plan.effect)
-      ? changeDirectly(deps, plan, deliver, progress)
-      : runCommand(deps, plan, progress.isCalledOff, deliver);
-  });
+  return runAudited(deps, plan, (audited) =>
+    changesPeers(command, plan.effect)
+      ? changeDirectly(audited, confirmed, progress)
+      : runCommand(audited, confirmed, progress.isCalledOff),
+  );
 }

@@ -6,9 +6,8 @@ import type { Publication } from '#domain/publishing/publish.ts';
 import { storedSubject } from '#domain/publishing/publish-subject.ts';
 import { isRollup, rolledUpSubjects } from '#domain/publishing/rollup.ts';
 import { additionOf, canDisplace } from '#domain/publishing/room.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
-import { streamDetailReply } from '#wire/ops/stream-detail.ts';
-import { requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { readRoom, wouldDisplace } from './room.ts';
@@ -23,11 +22,6 @@ export interface PublishTarget {
 type Outgoing = Pick<Publication, 'subject' | 'headers' | 'body'>;
 
 const wouldCancelSchedule: AccountQueryFailure = { kind: 'notSent', reason: 'wouldCancelSchedule' };
-
-export async function readTarget(deps: PipelineDeps, stream: StreamKey): Queried<PublishTarget> {
-  const info = await requestStreamInfo(deps, streamPlace(stream), streamDetailReply);
-  return info.ok ? ok({ stream, config: info.value.config }) : info;
-}
 
 /** Whether a message without a rollup header can cost the stream another one. */
 export function canHarm({ config }: PublishTarget): boolean {

@@ -1,3 +1,5 @@
+import { exceedsRemoval } from '#domain/base/removal.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import {
   fillTemplate,
   headerFault,
@@ -13,18 +15,20 @@ import {
 import { storedSubject, subjectRefusal } from '#domain/publishing/publish-subject.ts';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import { isRollup } from '#domain/publishing/rollup.ts';
-import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { refusalOf } from '#collect/jetstream/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { sendOnce, subjectOf } from '#transport/account-client.ts';
+import { subjectOf } from '#transport/account-client.ts';
 import type { Transport } from '#transport/transport.ts';
 import { pubAckReply } from '#wire/ops/pub-ack.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { refusalOf, type Queried } from '#commands/account/api-request.ts';
 import type { JobContext, JobStarter } from '#commands/account/jobs.ts';
 import { clientFailure, ownConnection } from '#commands/account/own-connection.ts';
 import { noteCopies } from '#commands/failures/note-copies.ts';
-import { canHarm, countHarmless, readTarget, type PublishTarget } from './harmless.ts';
+import { admitTo, type Admitted, type Sender } from '#commands/interlock/interlock.ts';
+import { canHarm, countHarmless, type PublishTarget } from './harmless.ts';
 import { planRollup } from './rollup.ts';
 
 /** Leaders acknowledge within about 10 ms, or within a second or two after an election (ms). */
@@ -44,37 +48,35 @@ type Sent = Result<PublishAck, AccountQueryFailure>;
 const rollupUnconfirmed = { kind: 'notSent', reason: 'rollupUnconfirmed' } as const;
 
 /** Publishes one message, once. */
-export async function publish(
-  deps: PipelineDeps,
-  { stream, publication, rollupBasis, again }: PublishArgs,
-): Promise<Sent> {
+export async function publish(deps: PipelineDeps, { stream, publication, rollup, again }: PublishArgs): Promise<Sent> {
   const { subject, headers } = publication;
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;
-  const target = await targetAllowing(deps, stream, subject);
-  if (!target.ok) return target;
-  const plan = isRollup(headers) ? await planRollup(deps, { stream, subject, headers }) : null;
-  if (plan?.ok === false) return plan;
-  if (plan !== null && plan.value.basis !== rollupBasis) return err(rollupUnconfirmed);
-  if (plan?.value.subjects !== null) {
-    const harmless = await countHarmless(deps, target.value, [outgoing(target.value, publication)]);
-    if (!harmless.ok) return harmless;
-  }
-  const sent = await send(deps, transport.value, target.value.config, publication);
+  if (subjectOf(subject) === null) return err({ kind: 'unsendable' });
+  const admitted = await admitTo(deps, { stream }, async (target) => {
+    const reason = subjectRefusal(target.config.subjects, subject);
+    if (reason !== null) return err({ kind: 'notSent', reason });
+    const plan = isRollup(headers) ? await planRollup(deps, { stream, subject, headers }) : ok(null);
+    if (!plan.ok) return plan;
+    if (plan.value && (plan.value.basis !== rollup?.basis || exceedsRemoval(plan.value.messages, rollup)))
+      return err(rollupUnconfirmed);
+    const harmless =
+      plan.value?.subjects === null ? plan : await countHarmless(deps, target, [outgoing(target, publication)]);
+    return harmless.ok ? ok({ config: target.config, purged: plan.value?.messages }) : harmless;
+  });
+  if (!admitted.ok) return admitted;
+  const { config, purged } = admitted.value.checked;
+  const sent = await send(deps, admitted.value.sender, transport.value, config, publication);
   if (sent.ok && again !== undefined && deps.failures) {
-    const storedAs = storedSubject(target.value.config, subject);
-    const copy = { of: [again], sequence: sent.value.sequence, subject: storedAs, at: deps.clock.now() };
+    const copy = {
+      of: [again],
+      sequence: sent.value.sequence,
+      subject: storedSubject(config, subject),
+      at: deps.clock.now(),
+    };
     await noteCopies(deps, deps.failures(), stream, [copy]);
   }
-  return plan !== null && sent.ok && !sent.value.duplicate ? ok({ ...sent.value, purged: plan.value.messages }) : sent;
-}
-
-/** The stream, if its subjects allow this one. */
-async function targetAllowing(deps: PipelineDeps, stream: StreamKey, subject: string): Queried<PublishTarget> {
-  if (subjectOf(subject) === null) return err({ kind: 'unsendable' });
-  const target = await readTarget(deps, stream);
-  const reason = subjectRefusal(target.ok ? target.value.config.subjects : null, subject);
-  return reason === null ? target : err({ kind: 'notSent', reason });
+  return purged !== undefined && sent.ok && !sent.value.duplicate ? ok({ ...sent.value, purged }) : sent;
 }
 
 function outgoing({ config }: PublishTarget, publication: Publication) {
@@ -84,6 +86,7 @@ function outgoing({ config }: PublishTarget, publication: Publication) {
 /** Publishes to a subject that is known to be one of the stream's. */
 export async function send(
   deps: PipelineDeps,
+  sender: Sender,
   transport: Transport,
   stream: ReceivingStream,
   publication: Publication,
@@ -92,7 +95,12 @@ export async function send(
   const headers = publicationHeaders(stream, publication);
   const isFaulty = publication.headers.some(([name, value]) => headerFault(name, value) !== null);
   if (subject === null || isFaulty || /[\r\n]/.test(publication.id ?? '')) return err({ kind: 'unsendable' });
-  const answer = await sendOnce(transport, deps.clock, { subject, body: publication.body, headers }, ackDeadline);
+  const answer = await sender.sendOnce(
+    transport,
+    deps.clock,
+    { subject, body: publication.body, headers },
+    ackDeadline,
+  );
   if (!answer.ok) return err(clientFailure(answer.error));
   const ack = pubAckReply.read(answer.value);
   // Another stream or subscriber on the subject may have replied. That is not an acknowledgement.
@@ -122,9 +130,8 @@ export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<J
       run: async () => {
         // What a series of rollups removes cannot be counted beforehand.
         if (isRollup(args.headers)) return rollupUnconfirmed;
-        const target = await targetAllowing(deps, args.stream, series.publication(args.from, deps.clock.now()).subject);
-        if (!target.ok) return target.error;
-        return series.run(deps, transport.value, target.value, pause, signal);
+        if (subjectOf(series.publication(args.from, deps.clock.now()).subject) === null) return { kind: 'unsendable' };
+        return series.run(deps, transport.value, pause, signal);
       },
       link: transport.value,
     };
@@ -132,6 +139,9 @@ export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<J
 }
 
 type Counts = { -readonly [Key in Exclude<keyof PublishManyReport, 'kind'>]: PublishManyReport[Key] };
+
+/** `upTo`: the index of the first message that is not admitted yet. */
+type AdmittedPart = Admitted<{ readonly config: StreamConfig; readonly upTo: number }>;
 
 class PublishSeries {
   readonly #counts: Counts;
@@ -165,32 +175,32 @@ class PublishSeries {
   async run(
     deps: PipelineDeps,
     transport: Transport,
-    target: PublishTarget,
     pause: (ms: DurationMs) => Promise<void>,
     signal: AbortSignal,
   ): Promise<AccountQueryFailure | null> {
     const { from, every } = this.args;
     const atOnce = seriesWindow(this.args).messages;
     const now = () => deps.clock.now();
-    let harmless = canHarm(target) ? 0 : this.#counts.count;
+    let admitted: AdmittedPart | undefined;
     const isOver = () => signal.aborted || this.#failures >= maxFailures;
     for (let index = 0; index < this.#counts.count && !isOver(); index += 1) {
       const startedAt = now();
       while (this.#waiting.size >= atOnce) await Promise.race(this.#waiting);
       if (this.turn && index % atOnce === 0) await this.turn();
-      if (index === harmless) {
-        const further = await this.#countHarmless(deps, target, index, atOnce);
+      if (admitted === undefined || index === admitted.checked.upTo) {
+        const further = await this.#admit(deps, index, atOnce);
         if (!further.ok) return further.error;
-        harmless += further.value;
+        admitted = further.value;
       }
+      const { config } = admitted.checked;
       if (isOver()) break;
       const publication = this.publication(from + index, now());
-      const reason = subjectRefusal(target.config.subjects, publication.subject);
+      const reason = subjectRefusal(config.subjects, publication.subject);
       if (reason !== null) {
         await Promise.all(this.#waiting);
         return { kind: 'notSent', reason };
       }
-      this.#send(send(deps, transport, target.config, publication));
+      this.#send(send(deps, admitted.sender, transport, config, publication));
       this.#counts.next = from + index + 1;
       const rest = Math.max(every - (now() - startedAt), this.#failures > 0 ? failurePause : 0);
       if (rest > 0 && index + 1 < this.#counts.count) await pause(rest);
@@ -199,15 +209,20 @@ class PublishSeries {
     return this.#failures >= maxFailures ? this.#lastFailure : null;
   }
 
-  /** Of the messages from `index` on. The stream's state must include those that were sent before. */
-  async #countHarmless(deps: PipelineDeps, target: PublishTarget, index: number, atOnce: number): Queried<number> {
+  /** Admits the messages from `index` on that are harmless. The stream's state must include those that were sent before. */
+  async #admit(deps: PipelineDeps, index: number, atOnce: number): Queried<AdmittedPart> {
     await Promise.all(this.#waiting);
-    const { from, every } = this.args;
-    const length = Math.min(this.#counts.count - index, atOnce, Math.ceil(maxCheckAge / Math.max(every, 1)));
-    const next = Array.from({ length }, (_, at) =>
-      outgoing(target, this.publication(from + index + at, deps.clock.now())),
-    );
-    return countHarmless(deps, target, next);
+    const { stream, from, every } = this.args;
+    return admitTo(deps, { stream }, async (target) => {
+      const { config } = target;
+      if (!canHarm(target)) return ok({ config, upTo: this.#counts.count });
+      const length = Math.min(this.#counts.count - index, atOnce, Math.ceil(maxCheckAge / Math.max(every, 1)));
+      const next = Array.from({ length }, (_, at) =>
+        outgoing(target, this.publication(from + index + at, deps.clock.now())),
+      );
+      const harmless = await countHarmless(deps, target, next);
+      return harmless.ok ? ok({ config, upTo: index + harmless.value }) : harmless;
+    });
   }
 
   publication(n: number, now: number): Publication {

@@ -3,13 +3,14 @@ import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import { readStreamConfig } from '#domain/config/stream/wire.ts';
 import { canDisplace, roomFor, type AddedMessage, type StreamFill, type SubjectFill } from '#domain/publishing/room.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
 import { streamInfoReply } from '#wire/ops/stream-info.ts';
-import { isRefusal, requestStreamInfo, type Queried } from '#commands/account/api-request.ts';
-import { countMatching, requestMessageHead } from '#commands/asset-preflight.ts';
+import { readMatching } from '#commands/asset-preflight.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.ts';
 import { listConsumerStates } from '#commands/stored-messages.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 export const wouldDisplace: AccountQueryFailure = { kind: 'notSent', reason: 'wouldDisplace' };
 
@@ -27,7 +28,7 @@ export async function readRoom(
   neededFrom?: Count,
 ): Queried<number> {
   const place = streamPlace(stream);
-  const info = await requestStreamInfo(deps, place, streamInfoReply);
+  const info = await streamClient(deps, place).info(streamInfoReply);
   if (!info.ok) return info;
   const { stored } = info.value;
   const { config } = readStreamConfig(info.value.config);
@@ -47,9 +48,9 @@ export async function readRoom(
   if (room > 0 || config.maxMsgsPerSubject === 'unlimited') return ok(room);
   const subjects = new Map<string, SubjectFill>();
   for (const subject of new Set(additions.slice(0, maxCountedSubjects).map((one) => one.subject))) {
-    const read = await readSubject(deps, place, subject);
+    const read = await readMatching(deps, place, subject);
     if (!read.ok) return read;
-    subjects.set(subject, read.value);
+    subjects.set(subject, { messages: read.value.matching ?? Infinity, firstSeq: read.value.firstMatching });
   }
   return ok(roomFor({ ...fill, subjects }, additions));
 }
@@ -70,11 +71,4 @@ async function readOldest(
     bytes: subject.length + headerBlock.length + body.length,
   }));
   return ok(sizes);
-}
-
-async function readSubject(deps: PipelineDeps, place: StreamAddress, subject: string): Queried<SubjectFill> {
-  const first = await requestMessageHead(deps, place, JSON.stringify({ seq: 1, next_by_subj: subject }));
-  if (!first.ok) return isRefusal(first.error, 'messageNotFound') ? ok({ messages: 0, firstSeq: null }) : first;
-  const messages = await countMatching(deps, place, subject);
-  return messages.ok ? ok({ messages: messages.value ?? Infinity, firstSeq: first.value.sequence }) : messages;
 }

@@ -9,7 +9,7 @@ import { ChannelSource } from './channel-source.ts';
 import { targetSilent, type Attempt, type MoveContext } from './context.ts';
 import { copyRange, purgePlaceholders, trim, type CopyCounts, type CopyEnds } from './copy-range.ts';
 import { emptyProof, extendProof, type RangeProof } from './proof.ts';
-import { StreamApi } from './target-stream.ts';
+import { ChannelStream } from './target-stream.ts';
 
 /** Sequences in one turn, so that a long channel does not keep the others waiting while they expire. */
 const maxTurn = 25_000;
@@ -46,7 +46,7 @@ export class ChannelMove {
     this.ends = {
       context,
       source: new ChannelSource(context, plan.channel),
-      stream: new StreamApi(context, plan.stream),
+      stream: new ChannelStream(context, plan.stream),
       minReplicas: plan.allowance.minReplicas,
     };
     this.step = progress.kind === 'switched' ? 'switched' : 'queued';

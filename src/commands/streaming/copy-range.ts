@@ -5,13 +5,13 @@ import { nextBatch, type ChannelSource } from './channel-source.ts';
 import type { Attempt, MoveContext } from './context.ts';
 import { withWriter, type StreamWriter } from './stream-writer.ts';
 import type { ChannelReader } from './streaming-client.ts';
-import type { StreamApi } from './target-stream.ts';
+import type { ChannelStream } from './target-stream.ts';
 
 /** A channel and its stream. */
 export interface CopyEnds {
   readonly context: MoveContext;
   readonly source: ChannelSource;
-  readonly stream: StreamApi;
+  readonly stream: ChannelStream;
   /** The fewest that a consumer of the stream may have. */
   readonly minReplicas: number;
 }
@@ -81,12 +81,12 @@ async function relay(
  * Removes what the channel has removed, which is all before `firstSeq`. A purge beyond a stream's end also makes it
  * continue at that sequence.
  */
-export async function trim(stream: StreamApi, counts: CopyCounts, firstSeq: number): Attempt {
-  const purged = await stream.change(['STREAM', 'PURGE', stream.name], { seq: firstSeq });
+export async function trim(stream: ChannelStream, counts: CopyCounts, firstSeq: number): Attempt {
+  const purged = await stream.purge({ seq: firstSeq });
   if (!purged.ok) return purged;
   counts.expired += Math.max(0, firstSeq - 1 - counts.through);
   counts.through = Math.max(counts.through, firstSeq - 1);
-  return purged;
+  return ok(null);
 }
 
 /** A stream cannot skip sequences between messages, so placeholders use them up. */
@@ -112,6 +112,7 @@ async function bridgeGap({ context, source, stream }: CopyEnds, counts: CopyCoun
   return written.ok ? purgePlaceholders(stream) : written;
 }
 
-export function purgePlaceholders(stream: StreamApi): Attempt {
-  return stream.change(['STREAM', 'PURGE', stream.name], { filter: gapSubject(stream.name) });
+export async function purgePlaceholders(stream: ChannelStream): Attempt {
+  const purged = await stream.purge({ filter: gapSubject(stream.name) });
+  return purged.ok ? ok(null) : purged;
 }

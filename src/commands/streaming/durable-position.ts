@@ -2,7 +2,7 @@ import { durableIdentity, planConsumers, type DurablePosition } from '#domain/st
 import type { ConsumerPlan } from '#domain/streaming/move/move.ts';
 import { ownClientPrefix } from '#domain/streaming/move/names.ts';
 import { err, ok } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { waitUntil } from '#lib/waiting.ts';
 import { sourceSilent, type Attempt, type MoveContext } from './context.ts';
 import type { CopyEnds } from './copy-range.ts';
 import { patience, withSubscription, type ChannelReader } from './streaming-client.ts';
@@ -54,14 +54,15 @@ async function takeUp(ends: CopyEnds, plan: ConsumerPlan): Attempt<DurablePositi
     (inbox) => ownInboxes.add(inbox),
   );
   if (!read.ok) return read.error.kind === 'sourceSilent' && inUse.test(read.error.detail ?? '') ? ok('online') : read;
-  for (let waited = 0; waited < patience && !ends.context.signal.aborted; waited += lookEvery) {
-    const closed = await lookAt(ends, plan);
-    if (!closed.ok) return closed;
-    if (!closed.value.isOnline)
-      return closed.value.pending === read.value.unacknowledged.length ? read : err(sourceSilent);
-    await sleep(ends.context.deps.clock, lookEvery, ends.context.signal);
-  }
-  return ok('online');
+  const wait = { clock: ends.context.deps.clock, signal: ends.context.signal, timeout: patience, pause: lookEvery };
+  const closed = await waitUntil(
+    wait,
+    () => lookAt(ends, plan),
+    (seen) => !seen.ok || !seen.value.isOnline,
+  );
+  if (!closed.ok) return closed;
+  if (closed.value.isOnline) return ok('online');
+  return closed.value.pending === read.value.unacknowledged.length ? read : err(sourceSilent);
 }
 
 /** The count can fall meanwhile: the server forgets the messages that have expired. */

@@ -1,10 +1,13 @@
 import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
-import { accountOf } from '#domain/actions/commands/account-of.ts';
-import type { Command, CommandPort, Outcome } from '#domain/actions/commands/command.ts';
+import type { Command, Outcome } from '#domain/actions/commands/command.ts';
 import { stopsCopy, unswitched } from '#domain/streaming/move/hindrances.ts';
 import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '#domain/streaming/move/move.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import type { PipelineDeps } from '#commands/deps.ts';
+import { actingFor } from '#commands/interlock/audited.ts';
+import { asRun } from '#commands/interlock/interlock.ts';
+import type { RunDeps } from '#commands/peer-change/peer-changes.ts';
+import { planNow, rereadScopeOf } from '#commands/plan.ts';
+import { runAction } from '#commands/run-action.ts';
 import type { SourceContext } from './context.ts';
 import { LateMessages } from './late-messages.ts';
 import { makePlan } from './make-plan.ts';
@@ -21,10 +24,7 @@ export class Mover {
   readonly #connectable = new WeakSet<StreamingSource>();
   readonly #late = new WeakMap<StreamingSource, LateMessages>();
 
-  constructor(
-    private readonly deps: PipelineDeps,
-    private readonly actions: CommandPort,
-  ) {}
+  constructor(private readonly deps: RunDeps) {}
 
   get state(): MoveRun | null {
     return this.#latest?.state ?? null;
@@ -77,17 +77,15 @@ export class Mover {
   }
 
   async #act(command: Command): Promise<Outcome> {
-    const account = accountOf(command);
-    let plan = await this.actions.plan(command);
-    if (plan.permit.kind === 'refused' && account !== null) {
+    const deps = actingFor(asRun(this.deps), this.#person);
+    let plan = await planNow(deps, command);
+    if (plan.permit.kind === 'refused') {
       // The model may be too old, or not have the stream yet that was created a moment ago.
-      await this.deps.read({ kind: 'account', account });
-      plan = await this.actions.plan(command);
+      await deps.read(rereadScopeOf(command));
+      plan = await planNow(deps, command);
     }
     // Only what may be sent is recorded, or a long election would fill the audit log.
-    if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
-    const ran = await this.actions.run(plan, new AbortController().signal, this.#person);
-    return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
+    return plan.permit.kind === 'refused' ? { kind: 'aborted', reason: plan.permit.reason } : runAction(deps, plan);
   }
 
   async #start(choices: MoveChoices, person: string | undefined): Promise<MoveRefusal | null> {
@@ -101,7 +99,10 @@ export class Mover {
     if (channels.some(({ obstacle }) => stopsCopy(obstacle))) return { kind: 'obstacles' };
     this.#person = person;
     const act = (command: Command) => this.#act(command);
-    this.#latest = new RunningMove({ deps, source, choices, act, clusterId: plan.value.clusterId }, plan.value);
+    this.#latest = new RunningMove(
+      { deps: asRun(deps), source, choices, act, clusterId: plan.value.clusterId },
+      plan.value,
+    );
     const task = { kind: 'streamingMove', choices } as const;
     deps.listRun?.(
       { task, account: null, person: person ?? null, byTenant: false, startedAt: deps.clock.now() },

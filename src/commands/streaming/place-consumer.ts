@@ -5,11 +5,9 @@ import { movedConsumer } from '#domain/streaming/move/configs.ts';
 import { consumerStart, rangesText, type DurablePosition } from '#domain/streaming/move/durables.ts';
 import type { ConsumerPlan, MovedDurable } from '#domain/streaming/move/move.ts';
 import { gapsIn, lowestLimit, type TargetStream } from '#domain/streaming/move/target.ts';
+import { failureOf } from '#collect/jetstream/errors.ts';
 import { err, ok } from '#lib/result.ts';
-import { sendOnce, subjectOf } from '#transport/account-client.ts';
-import { openPipe } from '#transport/pipe.ts';
-import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
-import { failureOf } from '#commands/account/api-request.ts';
+import { subjectOf } from '#transport/account-client.ts';
 import { targetSilent, type Attempt } from './context.ts';
 import type { CopyEnds } from './copy-range.ts';
 import { patience } from './streaming-client.ts';
@@ -50,7 +48,7 @@ export async function placeConsumer(
   if (!hasGaps) return ok(moved);
   const replayed = await replay(ends, consumer, position, Math.max(start, copy.firstSeq), lastAcknowledged);
   if (!replayed.ok) return replayed;
-  const info = await stream.consumerInfo(consumer, consumerInfoReply);
+  const info = await stream.consumerInfo(consumer);
   if (!info.ok) return info;
   const { handedBack, next } = replayed.value;
   const undelivered = Math.max(0, copy.lastSeq + 1 - next);
@@ -73,7 +71,7 @@ async function replay(
   from: number,
   to: number,
 ): Attempt<{ readonly handedBack: number; readonly next: number }> {
-  const info = await ends.stream.consumerInfo(consumer, consumerInfoReply);
+  const info = await ends.stream.consumerInfo(consumer);
   if (!info.ok || info.value === null) return err(targetSilent);
   const { maxAckPending, maxRequestBatch } = info.value.config;
   const open = new Set(unacknowledged);
@@ -107,13 +105,15 @@ async function replay(
 async function settle({ context, stream }: CopyEnds, replies: readonly string[], verdict: string): Attempt {
   const body = new TextEncoder().encode(verdict);
   const acks = replies.flatMap((reply) => subjectOf(reply) ?? []).map((subject) => ({ subject, body, headers: [] }));
-  const [transport, last] = [stream.connection(), acks.pop()];
-  if (!transport.ok) return transport;
+  const connected = await stream.connection();
+  if (!connected.ok) return connected;
+  const { sender, transport } = connected.value;
+  const last = acks.pop();
   if (last === undefined) return ok(null);
-  const pipe = openPipe(transport.value, { message: () => undefined, failed: () => undefined });
+  const pipe = sender.openPipe(transport, { message: () => undefined, failed: () => undefined });
   if (!pipe.ok) return err(targetSilent);
   for (const ack of acks) pipe.value.publish(ack);
   pipe.value.close();
-  const answer = await sendOnce(transport.value, context.deps.clock, last, patience);
+  const answer = await sender.sendOnce(transport, context.deps.clock, last, patience);
   return answer.ok ? ok(null) : err(targetTrouble(failureOf(answer.error)));
 }

@@ -3,7 +3,6 @@ import { MessageDigest } from '#domain/streaming/move/digest.ts';
 import { timestampIn } from '#domain/streaming/move/names.ts';
 import { lowestLimit } from '#domain/streaming/move/target.ts';
 import { err, ok } from '#lib/result.ts';
-import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
 import { nextBatch } from './channel-source.ts';
 import { targetSilent, type Attempt } from './context.ts';
 import type { CopyEnds } from './copy-range.ts';
@@ -81,7 +80,7 @@ function digestChannel(
 function digestStream(ends: CopyEnds, digest: MessageDigest, from: number, to: number): Attempt {
   const settings = { deliver_policy: 'by_start_sequence', opt_start_seq: from, ack_policy: 'none' };
   return withTemporaryConsumer(ends, settings, async (name) => {
-    const info = await ends.stream.consumerInfo(name, consumerInfoReply);
+    const info = await ends.stream.consumerInfo(name);
     if (!info.ok || info.value === null) return err(targetSilent);
     const { facts, config } = info.value;
     const maxBatch = lowestLimit(ends.source.window, config.maxRequestBatch);

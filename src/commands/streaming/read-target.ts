@@ -7,12 +7,13 @@ import { mayPublish } from '#domain/session/access/rights.ts';
 import { readConsumerMark, type ConsumerMark } from '#domain/streaming/move/marks.ts';
 import type { MoveChoices } from '#domain/streaming/move/move.ts';
 import { copiesAmong, type TargetAccount } from '#domain/streaming/move/target.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { targetStreamPage } from '#wire/ops/account.ts';
-import { accountLimits, pages, streamConsumers } from '#commands/account/account.ts';
-import type { Queried } from '#commands/account/api-request.ts';
+import { accountLimits, streamConsumers } from '#commands/account/account.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { accountClient } from '#commands/stream-client.ts';
 
 type MarksByName = ReadonlyMap<string, ConsumerMark | null>;
 
@@ -26,13 +27,12 @@ export async function readTarget(
   probedAckPending: number,
 ): Queried<TargetAccount> {
   const { account, domain } = choices;
-  const { signal } = new AbortController();
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
   const [streams, limits, own] = await Promise.all([
-    pages(deps, choices, ['STREAM', 'LIST'], targetStreamPage, signal),
+    accountClient(deps, choices).list(['STREAM', 'LIST'], targetStreamPage),
     accountLimits(deps, choices),
-    requestOwnUser(transport.value, signal),
+    requestOwnUser(transport.value, deps.signal),
   ]);
   if (!streams.ok) return streams;
   if (!streams.value.complete) return err(partialList);
@@ -84,7 +84,7 @@ export async function consumerMarks(
   stream: string,
 ): Queried<MarksByName> {
   const key = streamKey(domain, account, streamName(stream));
-  const listed = await streamConsumers(deps, { stream: key }, new AbortController().signal);
+  const listed = await streamConsumers(deps, { stream: key }, deps.signal);
   if (!listed.ok) return listed;
   if (!listed.value.complete) return err(partialList);
   const marks = listed.value.consumers.map(({ name, config }) => [name, readConsumerMark(config.metadata)] as const);

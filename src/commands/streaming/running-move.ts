@@ -1,3 +1,4 @@
+import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { serverLimits } from '#domain/config/stream/context.ts';
 import type { RunDriver, RunStatus } from '#domain/runs/run.ts';
@@ -82,6 +83,9 @@ export class RunningMove implements RunDriver {
     const state = this.#end === null ? 'running' : runStates[this.#end];
     return { state, progress: { done: copied, of: copied + left } };
   }
+
+  readonly holds = (): readonly StreamKey[] =>
+    [...this.#moves.values()].flatMap((move) => (this.isRunning && !move.isOver ? [move.ends.stream.key] : []));
 
   readonly pause = (): Promise<void> => {
     this.#paused.abort();

@@ -1,15 +1,14 @@
 import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
 import type { MoveTrouble } from '#domain/streaming/move/move.ts';
 import { copySubject, gapSubject, timestampHeader } from '#domain/streaming/move/names.ts';
+import { failureOf, refusalOf } from '#collect/jetstream/errors.ts';
 import { err, ok } from '#lib/result.ts';
-import { openPipe } from '#transport/pipe.ts';
 import { subject, tokens, type Subject } from '#transport/subject.ts';
 import { pubAckReply } from '#wire/ops/pub-ack.ts';
-import { failureOf, refusalOf } from '#commands/account/api-request.ts';
 import { targetSilent, type Attempt, type MoveContext } from './context.ts';
 import { Mailbox } from './mailbox.ts';
 import { patience } from './streaming-client.ts';
-import { targetTrouble, type StreamApi } from './target-stream.ts';
+import { targetTrouble, type ChannelStream } from './target-stream.ts';
 
 export interface StreamWriter {
   /** Of consecutive sequences. */
@@ -47,19 +46,20 @@ const placeholder = (sequence: number): Outgoing => ({ sequence, body: new Uint8
  */
 export async function withWriter<Value>(
   { deps }: MoveContext,
-  stream: StreamApi,
+  stream: ChannelStream,
   listener: WriterListener,
   use: (writer: StreamWriter) => Attempt<Value>,
 ): Attempt<Value> {
-  const transport = stream.connection();
-  if (!transport.ok) return transport;
+  const connected = await stream.connection();
+  if (!connected.ok) return connected;
+  const { sender, transport } = connected.value;
   const state = { written: 0, stored: 0 };
   const drained = new Mailbox<null>(deps.clock);
   const fail = (trouble: MoveTrouble) => {
     drained.fail(trouble);
     listener.failed(trouble);
   };
-  const opened = openPipe(transport.value, {
+  const opened = sender.openPipe(transport, {
     failed: (error) => fail(targetTrouble(failureOf(error))),
     message: (payload) => {
       const ack = pubAckReply.read(payload);

@@ -2,7 +2,7 @@ import type { DurationMs } from '#domain/base/time.ts';
 import { hindrancesBetween, isPassing, unswitched } from '#domain/streaming/move/hindrances.ts';
 import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '#domain/streaming/move/move.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ChannelMove } from './channel-move.ts';
 import { inParallel, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context.ts';
 import { moveDurables, openStream } from './switch-channel.ts';
@@ -112,14 +112,14 @@ async function currentPlan(context: MoveContext): Outcome<MovePlan> {
   return plan.ok ? plan : err([{ kind: 'trouble', channel: '>', trouble: plan.error }]);
 }
 
-async function persist<Value>(context: MoveContext, attempt: () => Attempt<Value>): Attempt<Value> {
-  const { deps, signal } = context;
-  let deadline = Infinity;
-  while (!signal.aborted) {
-    const result = await attempt();
-    if (result.ok || !isPassing(result.error) || deps.clock.now() >= deadline) return result;
-    deadline = Math.min(deadline, deps.clock.now() + giveUpAfter);
-    await sleep(deps.clock, 500, signal);
-  }
-  return err(sourceSilent);
+async function persist<Value>({ deps, signal }: MoveContext, attempt: () => Attempt<Value>): Attempt<Value> {
+  if (signal.aborted) return err(sourceSilent);
+  const wait = { clock: deps.clock, signal, timeout: giveUpAfter, pause: 500 };
+  // The time counts from the first failure, because an attempt can take minutes.
+  return waitUntil(
+    wait,
+    attempt,
+    (result) => result.ok || !isPassing(result.error),
+    () => 'failed',
+  );
 }

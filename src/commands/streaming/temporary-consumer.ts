@@ -1,12 +1,10 @@
 import { second } from '#domain/config/schema/duration.ts';
 import { ownConsumerPrefix } from '#domain/streaming/move/names.ts';
+import { isRefusal } from '#collect/jetstream/errors.ts';
 import { randomId } from '#lib/random-id.ts';
 import { ok } from '#lib/result.ts';
 import type { Attempt } from './context.ts';
 import type { CopyEnds } from './copy-range.ts';
-
-/** "Consumer max ack pending exceeds system limit of {limit}." */
-const ackPendingExceeded = 10121;
 
 /** The consumer also goes by itself if this page is closed. */
 export async function withTemporaryConsumer<Value>(
@@ -16,10 +14,10 @@ export async function withTemporaryConsumer<Value>(
 ): Attempt<Value> {
   const name = ownConsumerPrefix + randomId();
   const config = { ...settings, name, mem_storage: true, num_replicas: minReplicas, inactive_threshold: 15 * second };
-  const created = await stream.change(['CONSUMER', 'CREATE', stream.name, name], { stream_name: stream.name, config });
+  const created = await stream.changeConsumer('CREATE', name, { stream_name: stream.name, config });
   if (!created.ok) return created;
   const result = await use(name);
-  await stream.change(['CONSUMER', 'DELETE', stream.name, name], null);
+  await stream.changeConsumer('DELETE', name, null);
   return result;
 }
 
@@ -30,6 +28,6 @@ export async function probeAckPending(ends: CopyEnds): Attempt<number> {
   if (tried.ok || tried.error.kind !== 'targetRefused') return tried;
   const { failure } = tried.error;
   const limit =
-    failure.kind === 'refused' && failure.code === ackPendingExceeded ? /\d+$/.exec(failure.description) : null;
+    failure.kind === 'refused' && isRefusal(failure, 'ackPendingExceeded') ? /\d+$/.exec(failure.description) : null;
   return limit === null ? tried : ok(Number(limit[0]));
 }

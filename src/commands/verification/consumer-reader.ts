@@ -3,9 +3,9 @@ import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
-import { pull, type Pulled, type PulledMessage } from '#transport/account-client.ts';
+import type { Pulled, PulledMessage } from '#transport/account-client.ts';
 import { subject } from '#transport/subject.ts';
-import { failureOf } from '#commands/account/api-request.ts';
+import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
 import { digestOfDelivered } from './digest.ts';
 import { withConsumerOn } from './placed-consumer.ts';
 import {
@@ -75,13 +75,11 @@ async function drain(
 
 async function pullBatch(context: ReadContext, name: string, batch: number, window: ReadWindow): Tried<Pulled> {
   const { deps, place, signal } = context;
-  const prefix = deps.apiPrefix(place.account, place.domain);
-  if (prefix === null) return err({ kind: 'noAccess' });
-  const request = { subject: subject(...prefix, 'CONSUMER', 'MSG', 'NEXT', place.name, name), batch, expiresMs: 0 };
+  const request = { batch, expiresMs: 0 };
   const limited = batch === 1 ? request : { ...request, maxBytes: window.bytes };
   const sentAt = deps.clock.now();
-  const pulled = await pull(deps.senders.reaching(place.account), deps.clock, limited, signal);
-  if (!pulled.ok) return err(hindranceOf(failureOf(pulled.error)));
+  const pulled = await temporaryConsumer(deps, place, name).pull(limited, signal);
+  if (!pulled.ok) return err(hindranceOf(pulled.error));
   const { messages, end } = pulled.value;
   const isTooLarge = batch > 1 && messages.length === 0 && end.kind === 'status' && end.text.includes('MaxBytes');
   if (isTooLarge) return pullBatch(context, name, 1, window);

@@ -16,7 +16,7 @@ function place(server: string, replies: readonly object[]) {
     const json = JSON.stringify({ type: 'io.nats.jetstream.api.v1.consumer_create_response', ...reply });
     return Promise.resolve(ok({ payload: new TextEncoder().encode(json) }));
   };
-  const deps = { apiPrefix: () => ['$JS', 'API'], senders: { over: () => null, change } };
+  const deps = { apiPrefix: () => ['$JS', 'API'], senders: { over: () => null, sendChange: change } };
   const context = { deps, place: { name: 'S' }, signal: new AbortController().signal } as unknown as ReadContext;
   const wanted = { server: serverName(server), from: 1, maxInactivity: 0 };
   return withConsumerOn(context, wanted, () => Promise.resolve(ok('read')));

@@ -2,14 +2,14 @@ import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { readerPrefix } from '#domain/cluster/verification/readers.ts';
 import { randomId } from '#lib/random-id.ts';
-import { err, ok } from '#lib/result.ts';
+import { err } from '#lib/result.ts';
 import { placedConsumerReply, type PlacedConsumer } from '#wire/ops/verification.ts';
-import { failureOf, isRefusal, refusalOf } from '#commands/account/api-request.ts';
+import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
+import { nullIf } from '#commands/stream-client.ts';
 import { hindranceOf, type ReadContext, type Tried } from './reader.ts';
 
 /** After this long without a pull, the server deletes the consumer by itself (ms). */
 const inactivity: DurationMs = 10_000;
-const deadline: DurationMs = 5000;
 /** One of five peers is missed this often in a row once in 50 million times. */
 const maxPlacements = 80;
 
@@ -38,10 +38,10 @@ export async function withConsumerOn<Value>(
     const isWanted = consumer !== null && (wanted.server === null || consumer.server === wanted.server);
     const used = isWanted ? await use(name, consumer.maxBatch) : null;
     // Also after a failure: a request without a response may have created it.
-    const deleted = await send(context, 'DELETE', name, '');
+    const deleted = await temporaryConsumer(context.deps, context.place, name).delete();
     if (!placed.ok) return placed;
     if (used !== null) return used;
-    if (!deleted.ok) return deleted;
+    if (!deleted.ok && deleted.error.kind !== 'refused') return err(hindranceOf(deleted.error));
   }
   return err({ kind: 'unread', servers: wanted.server === null ? [] : [wanted.server] });
 }
@@ -53,7 +53,6 @@ async function create(
   { from, maxInactivity }: Wanted,
 ): Tried<PlacedConsumer | null> {
   const config = {
-    name,
     description: 'Conclave is verifying the replicas of this stream',
     deliver_policy: 'by_start_sequence',
     opt_start_seq: from,
@@ -62,21 +61,11 @@ async function create(
     mem_storage: true,
     inactive_threshold: Math.floor(Math.min(inactivity, maxInactivity || inactivity)) * 1_000_000,
   };
-  const sent = await send(context, 'CREATE', name, JSON.stringify({ stream_name: context.place.name, config }));
-  if (!sent.ok) return sent;
-  const reply = placedConsumerReply.read(sent.value);
-  if (reply.ok) return reply;
-  const refusal = refusalOf(reply.error);
-  if (isRefusal(refusal, 'streamNotFound')) return ok(null);
-  const why = hindranceOf(refusal);
+  const created = nullIf(
+    await temporaryConsumer(context.deps, context.place, name).create(config, placedConsumerReply),
+    'streamNotFound',
+  );
+  if (created.ok) return created;
+  const why = hindranceOf(created.error);
   return err(why.kind === 'refused' ? { ...why, kind: 'consumerRefused' } : why);
-}
-
-async function send({ deps, place }: ReadContext, verb: string, name: string, body: string): Tried<Uint8Array> {
-  const prefix = deps.apiPrefix(place.account, place.domain);
-  if (prefix === null) return err({ kind: 'noAccess' });
-  const request = { subject: [...prefix, 'CONSUMER', verb, place.name, name], body };
-  const over = deps.senders.over(place.account, request);
-  const answer = await deps.senders.change(over === null ? request : { ...request, over }, deadline);
-  return answer.ok ? ok(answer.value.payload) : err(hindranceOf(failureOf(answer.error)));
 }

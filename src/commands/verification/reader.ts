@@ -2,11 +2,12 @@ import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import type { ServerName, StreamAddress } from '#domain/base/ids.ts';
 import type { ServerMs } from '#domain/base/time.ts';
 import type { Hindrance } from '#domain/runs/verification.ts';
+import { isPassing } from '#collect/jetstream/errors.ts';
 import { err, type Result } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { sleep, waitUntil } from '#lib/waiting.ts';
 import { replicatedStreamReply, type ReplicatedStream } from '#wire/ops/verification.ts';
-import { isRefusal, requestStreamInfo } from '#commands/account/api-request.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { streamClient } from '#commands/stream-client.ts';
 
 export type Tried<Value> = Promise<Result<Value, Hindrance>>;
 
@@ -44,14 +45,14 @@ export function pauseAfterFailure({ deps, signal }: ReadContext): Promise<void> 
 }
 
 /** The stream as its leader reports it. Waits for an election. */
-export async function askLeader(context: ReadContext): Tried<ReplicatedStream> {
-  for (let failures = 0; failures < maxFailures && !context.signal.aborted; failures += 1) {
-    const info = await requestStreamInfo(context.deps, context.place, replicatedStreamReply);
-    if (info.ok && (info.value.group.leader !== null || info.value.replicas === 1)) return info;
-    if (!info.ok && !mayPass(hindranceOf(info.error))) return err(hindranceOf(info.error));
-    await pauseAfterFailure(context);
-  }
-  return err({ kind: 'noResponse' });
+export async function askLeader({ deps, place, signal }: ReadContext): Tried<ReplicatedStream> {
+  const look = async (): Tried<ReplicatedStream> => {
+    const info = await streamClient(deps, place).info(replicatedStreamReply);
+    if (!info.ok) return err(hindranceOf(info.error));
+    return info.value.group.leader !== null || info.value.replicas === 1 ? info : err({ kind: 'noResponse' });
+  };
+  const wait = { clock: deps.clock, signal, timeout: 20_000, pause: 1500 };
+  return waitUntil(wait, look, (seen) => seen.ok || !mayPass(seen.error));
 }
 
 export function mayPass({ kind }: Hindrance): boolean {
@@ -60,7 +61,7 @@ export function mayPass({ kind }: Hindrance): boolean {
 
 export function hindranceOf(failure: AccountQueryFailure): Hindrance {
   const { kind } = failure;
-  if (kind === 'refused' && !isRefusal(failure, 'unavailable')) return { kind, description: failure.description };
+  if (kind === 'refused' && !isPassing(failure)) return { kind, description: failure.description };
   if (kind === 'unreadable' || kind === 'unsendable' || kind === 'tooLarge') return { kind: 'unreadable' };
   return { kind: kind === 'noAccess' || kind === 'denied' ? kind : 'noResponse' };
 }

@@ -4,7 +4,7 @@ import { completeServers, type Comparison } from '#domain/cluster/verification/c
 import type { PeerFacts } from '#domain/replies/raft.ts';
 import type { Hindrance } from '#domain/runs/verification.ts';
 import { err, ok } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
+import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ReplicatedStream } from '#wire/ops/verification.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { compareReplicas, type ComparedReplicas } from './compare-replicas.ts';
@@ -92,16 +92,16 @@ async function look(context: ReadContext, start: ReplicatedStream): ReturnType<C
 }
 
 /** The followers that are not current once within 5 s. Under writes, any of them is behind for a moment. */
-async function peersAway(context: ReadContext): Tried<readonly ServerName[]> {
+function peersAway(context: ReadContext): Tried<readonly ServerName[]> {
   let away: readonly ServerName[] | undefined;
-  for (let looks = 1; ; looks += 1) {
+  const look = async () => {
     const info = await askLeader(context);
     if (!info.ok) return info;
     const behind = info.value.group.replicas.filter(({ current, offline }) => offline || !current).map(nameOf);
-    away = (away ?? behind).filter((server) => behind.includes(server));
-    if (away.length === 0 || looks === 25) return ok(away);
-    await sleep(context.deps.clock, 200, context.signal);
-  }
+    return ok((away = (away ?? behind).filter((server) => behind.includes(server))));
+  };
+  const wait = { clock: context.deps.clock, signal: context.signal, timeout: 5000, pause: 200 };
+  return waitUntil(wait, look, (seen) => !seen.ok || seen.value.length === 0);
 }
 
 function pacer({ deps: { clock }, signal }: ReadContext, { rate, onRead }: VerifyOrder): ComparedReplicas['pace'] {

@@ -11,6 +11,7 @@ import {
 import type { StreamTotals } from '#domain/actions/commands/stream-totals.ts';
 import { clusterName, peerId } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import { mayConfirmEmergency, mayRemove, mayRun } from '#contract/command-rights.ts';
 import { limitsOf, maxConfigLength } from '#contract/limits.ts';
 import {
@@ -93,14 +94,29 @@ export const planBasis = shape<PlanBasis>({
   atRisk: v.exactOptional(v.string()),
 });
 
-/** The engine sends no change that removes messages unless its confirmed plan has this. */
+export const isRising = v.exactOptional(v.literal(true));
+
+/** The engine sends no change that removes more messages than its confirmed plan has here. */
 export const confirmedRemoval = v.exactOptional(
-  limited(shape<Omit<Removal, 'upstreams'>>({ atLeast: count, atMost: v.nullable(count) }), mayRemove),
+  limited(shape<Omit<Removal, 'upstreams'>>({ atLeast: count, atMost: v.nullable(count), isRising }), mayRemove),
+);
+
+const messageTime = v.nullable(serverTime);
+export const seenStream = v.exactOptional(
+  shape<StreamIdentity>({
+    created: v.exactOptional(messageTime),
+    messages: count,
+    firstSeq: count,
+    lastSeq: count,
+    firstTime: messageTime,
+    lastTime: messageTime,
+  }),
 );
 
 export const confirmedPlan = shape<ConfirmedPlan>({
   command,
   basis: planBasis,
   removes: confirmedRemoval,
+  seen: seenStream,
   emergency: v.exactOptional(limited(v.literal(true), mayConfirmEmergency)),
 });

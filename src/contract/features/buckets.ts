@@ -5,7 +5,7 @@ import { nameOfEntry } from '#domain/buckets/object-entry.ts';
 import type { OrphanedChunks } from '#domain/buckets/orphaned-chunks.ts';
 import type { Count } from '#domain/base/count.ts';
 import { ofAccount } from '#contract/access.ts';
-import { byKind, count, shape, stream, text } from '#contract/arguments/fields.ts';
+import { byKind, count, serverTime, shape, stream, text } from '#contract/arguments/fields.ts';
 import { limited } from '#contract/arguments/reading.ts';
 import { mayRemove } from '#contract/command-rights.ts';
 import { operation, typed } from '#contract/declare.ts';
@@ -29,6 +29,7 @@ export const bucketsContract = {
     args: shape<KeyWriteArgs>({
       stream,
       key: text,
+      seenAt: v.exactOptional(serverTime),
       write: limited(
         byKind<KeyWriteArgs['write']>({
           put: { value: v.instance(Uint8Array), revision },
@@ -54,7 +55,7 @@ export const bucketsContract = {
   }),
   'query:objectDelete': operation({
     access: purging,
-    args: v.object({ stream, entry: text, revision }),
+    args: v.object({ stream, entry: text, revision, modified: v.exactOptional(text) }),
     value: typed<null>(),
     audit: {
       entry: ({ stream, entry }) => ({ kind: 'objectDelete', stream, item: nameOfEntry(entry) }),

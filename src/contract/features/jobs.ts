@@ -50,6 +50,7 @@ const anyJob = byKind<JobRequest>({
       description: v.string(),
       content: file,
       replaces: v.exactOptional(limited(count, mayRemove)),
+      modified: v.exactOptional(text),
     }),
   },
   download: { args: shape<JobArgs<'download'>>({ stream, entry: text, name: text }) },

@@ -14,6 +14,7 @@ import { isRollup, type RollupArgs, type RollupPlan } from '#domain/publishing/r
 import type { OperationTally } from '#domain/actions/audit/operation.ts';
 import { compare, type Count } from '#domain/base/count.ts';
 import { ofAccount } from '#contract/access.ts';
+import { isRising } from '#contract/arguments/command-reader.ts';
 import { byKind, consumer, count, finite, shape, stream, text, upTo } from '#contract/arguments/fields.ts';
 import { limited } from '#contract/arguments/reading.ts';
 import { failed, unconfirmed } from '#contract/audit-rule.ts';
@@ -40,7 +41,7 @@ export const publishingContract = {
         lastSubjectSequence: v.nullable(count),
         ttl: v.nullable(v.union([finite, v.literal('never')])),
       }),
-      rollupBasis: v.exactOptional(text),
+      rollup: v.exactOptional(v.object({ basis: text, atMost: v.nullable(count), isRising })),
       again: v.exactOptional(count),
     }),
     value: typed<PublishAck>(),

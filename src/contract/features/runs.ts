@@ -9,7 +9,7 @@ import type { StreamVerification } from '#domain/runs/verification.ts';
 import type { Need } from '#domain/session/access/grants.ts';
 import type { Result } from '#lib/result.ts';
 import { allows, ofAccount, ofCluster } from '#contract/access.ts';
-import { command, confirmedRemoval, planBasis } from '#contract/arguments/command-reader.ts';
+import { command, confirmedRemoval, planBasis, seenStream } from '#contract/arguments/command-reader.ts';
 import {
   byKind,
   domain,
@@ -94,7 +94,10 @@ export const runsContract = {
     access: actionAccess,
     args: v.object({
       action: limited(bulkAction, (rights, { kind }) => mayRun(rights, kind)),
-      streams: list(v.object({ stream, basis: planBasis, removes: confirmedRemoval }), maxBulkStreams),
+      streams: list(
+        v.object({ stream, basis: planBasis, removes: confirmedRemoval, seen: seenStream }),
+        maxBulkStreams,
+      ),
       resumes: v.nullable(runId),
     }),
     value: typed<RunStart>(),

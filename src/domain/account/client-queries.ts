@@ -2,6 +2,7 @@ import type { Count } from '#domain/base/count.ts';
 import type { FileSource } from '#domain/base/files.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '#domain/backups/backup.ts';
+import type { ServerMs } from '#domain/base/time.ts';
 import type { KeysReport, TransferReport } from '#domain/buckets/buckets.ts';
 import type { SubjectWatchArgs, SubjectWatchReport } from '#domain/live-subjects/watch.ts';
 import type { PublishManyArgs, PublishManyReport } from '#domain/publishing/publish.ts';
@@ -18,6 +19,8 @@ export interface KeyArgs extends BucketArgs {
 
 /** `revision`: the key's expected revision; 0: it must not exist; `null`: any. */
 export interface KeyWriteArgs extends KeyArgs {
+  /** When the revision that the person has seen was written. */
+  readonly seenAt?: ServerMs;
   readonly write:
     | { readonly kind: 'put'; readonly value: Uint8Array; readonly revision: Count | null }
     | { readonly kind: 'delete' | 'purge'; readonly revision: Count | null };
@@ -39,6 +42,8 @@ export interface UploadArgs {
   readonly content: FileSource;
   /** The revision of the object of this name that it may replace, which purges that object's chunks. */
   readonly replaces?: Count;
+  /** That object's time. */
+  readonly modified?: string;
 }
 
 export type JobId = number;

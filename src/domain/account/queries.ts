@@ -43,6 +43,8 @@ export type AccountQueryFailure =
         | 'acksUnread'
         | 'rollupUnconfirmed'
         | 'mirror'
+        | 'heldByRun'
+        | 'streamReplaced'
         | 'objectChanged'
         | 'wouldDisplace'
         | 'wouldCancelSchedule'

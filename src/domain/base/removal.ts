@@ -11,13 +11,21 @@ export interface Removal {
   readonly atMost: Count | null;
   /** The other streams that the messages are in, because the changed stream starts to mirror or source them. */
   readonly upstreams?: readonly StreamName[];
+  /** The person has seen the count rise, and confirms whatever it has come to when the change is made. */
+  readonly isRising?: true;
 }
 
-interface Removing {
-  readonly removes?: Removal;
+/** Whether a count is above what was confirmed. `null`: it cannot be told. */
+export function exceedsRemoval(count: Count | null, confirmed: Omit<Removal, 'atLeast'> | undefined): boolean {
+  if (confirmed === undefined) return count !== 0;
+  return !confirmed.isRising && confirmed.atMost !== null && (count === null || count > confirmed.atMost);
 }
 
-/** Whether a fresh plan removes messages although the confirmed one did not. */
-export function removesUnconfirmed(confirmed: Removing, fresh: Removing): boolean {
-  return fresh.removes !== undefined && confirmed.removes === undefined;
+/** Of two counts that a person sees in turn. On a live stream, each would be outdated before it is confirmed. */
+export function withRise<Counted extends Omit<Removal, 'atLeast'>>(
+  earlier: Counted | undefined,
+  later: Counted,
+): Counted {
+  const isRising = earlier?.isRising ?? (later.atMost !== null && exceedsRemoval(later.atMost, earlier));
+  return isRising ? { ...later, isRising } : later;
 }

@@ -1,3 +1,4 @@
+import { identityOf } from '#domain/cluster/model/identity.ts';
 import { fingerprint } from '#lib/fingerprint.ts';
 import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
@@ -92,7 +93,7 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
   const carried = facts.consumers.filter(isCarried);
   const removal = removalOf(choices, facts);
   const plan: HandoverPlan = {
-    basis: fingerprint(jsonText([way, old, carried.map(({ name }) => name).toSorted()])),
+    basis: fingerprint(jsonText([way, old, stream.created ?? null, carried.map(({ name }) => name).toSorted()])),
     legs,
     steps: conversionSteps(way, legs.length),
     figures: { kind: 'convert', way, messages: stream.messages, pause, room, free: draft.free },
@@ -102,6 +103,7 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
     ...(removal > 0 && { removes: { atLeast: 0, atMost: removal } }),
   };
   const order = {
+    seen: identityOf(stream),
     old: jsonText(old),
     wanted: jsonText(convertedSettings(old, choices)),
     canReset: hasFeature(there.version, 'consumerReset'),

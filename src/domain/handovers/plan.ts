@@ -1,13 +1,14 @@
 import type { ServerName } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
-import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { anyHas, type ServerVersions, type Version } from '#domain/base/version.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import type { KeptConsumer } from './consumers.ts';
 import type { Handover, HandoverTrouble } from './handover.ts';
 
 /** A stream as its leader reports it. */
-export interface SeenStream {
+export interface SeenStream extends StreamIdentity {
   readonly settings: JsonObject;
   /** All of its state, which a restore is told. */
   readonly state: JsonObject;
@@ -15,8 +16,6 @@ export interface SeenStream {
   readonly bytes: number;
   readonly firstSeq: number;
   readonly lastSeq: number;
-  readonly firstTime: ServerMs | null;
-  readonly lastTime: ServerMs | null;
   /** The leader comes first. A server without clustering may not name itself. */
   readonly servers: readonly ServerName[];
   /** It has all its replicas, and they are in sync. */
@@ -164,6 +163,8 @@ export interface HandoverOrder {
   /** As JSON: the settings of the stream that gives first, and those of the stream that takes last. */
   readonly old: string;
   readonly wanted: string;
+  /** Of a conversion: the stream as the plan has read it. */
+  readonly seen?: StreamIdentity;
   /** The servers of that last stream can reset a consumer. */
   readonly canReset: boolean;
   /** The plan has said that the origin may have messages which the other stream never gets. */

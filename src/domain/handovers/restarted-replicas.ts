@@ -8,6 +8,7 @@ import type { ServerName } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import { removedFrom } from '#domain/cluster/losses/compare.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { processSince } from '#domain/cluster/model/identity.ts';
 
 type Replicated = Pick<StreamModel, 'replicas'>;
 
@@ -24,7 +25,7 @@ export function restartedSince(
   return names.filter((name) => {
     const server = servers.get(name);
     if (server === undefined || server.isByLeaders) return false;
-    return !answered.has(name) || server.isStartOutdated === true || (server.upSince ?? 0) > since;
+    return !answered.has(name) || processSince(server, since) !== 'same';
   });
 }
 

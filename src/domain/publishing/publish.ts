@@ -1,5 +1,6 @@
 import type { Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
+import type { Removal } from '#domain/base/removal.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 
 /** Ordered name-value pairs; a name may repeat. */
@@ -27,7 +28,7 @@ export interface PublishArgs {
   readonly stream: StreamKey;
   readonly publication: Publication;
   /** Of the plan that the user has confirmed. A rollup is not sent without it. */
-  readonly rollupBasis?: string;
+  readonly rollup?: Pick<Removal, 'atMost' | 'isRising'> & { readonly basis: string };
   /** The stored message that this one is published in place of. */
   readonly again?: Count;
 }

@@ -93,6 +93,8 @@ export interface RunStep {
 export interface RunDriver {
   status(): RunStatus;
   readonly steps?: readonly RunStep[];
+  /** The streams that it has to itself now. */
+  readonly holds?: () => readonly StreamKey[];
   readonly pause?: ((person: string | undefined) => unknown) | undefined;
   /** It is taken back or given up on its own screen, which says what that leaves behind. */
   readonly hasOwnControls?: true;

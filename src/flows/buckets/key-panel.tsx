@@ -45,7 +45,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
   const mayWrite = useMay('query:keyWrite');
   const mayPurge = useMayRemove();
   const asMirror = useMirrorRefusal(stream);
-  const [removal, setRemoval] = useState<Pick<KeyRemoveDialogProps, 'kind' | 'revision'> | null>(null);
+  const [removal, setRemoval] = useState<Pick<KeyRemoveDialogProps, 'kind' | 'revision' | 'seenAt'> | null>(null);
   // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
   // consumer.
   const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
@@ -104,12 +104,18 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
             {newest !== undefined && isConnected && mayWrite && (
               <>
                 {keyExists && (
-                  <Button refused={asMirror} onClick={() => setRemoval({ kind: 'delete', revision: newest.revision })}>
+                  <Button
+                    refused={asMirror}
+                    onClick={() => setRemoval({ kind: 'delete', revision: newest.revision, seenAt: newest.at })}
+                  >
                     {t('buckets:keys.delete')}
                   </Button>
                 )}
                 {mayPurge && (
-                  <Button refused={asMirror} onClick={() => setRemoval({ kind: 'purge', revision: newest.revision })}>
+                  <Button
+                    refused={asMirror}
+                    onClick={() => setRemoval({ kind: 'purge', revision: newest.revision, seenAt: newest.at })}
+                  >
                     {t('buckets:keys.purge')}
                   </Button>
                 )}
@@ -131,6 +137,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
           name={name}
           current={keyExists ? newest.value : null}
           revision={newest?.revision ?? 0}
+          at={newest?.at}
           onClose={close}
         />
       )}

@@ -1,5 +1,6 @@
 import type { Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
+import type { ServerMs } from '#domain/base/time.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 import { fullName } from '#text/name-label.ts';
 import { useTranslation } from '#ui/translate.ts';
@@ -12,11 +13,12 @@ export interface KeyRemoveDialogProps {
   readonly kind: 'delete' | 'purge';
   /** The revision that the user saw. Any other revision is not removed. */
   readonly revision: Count;
+  readonly seenAt: ServerMs;
   readonly onClose: () => void;
 }
 
 /** Deletes a key, or purges it with its history. */
-export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRemoveDialogProps) {
+export function KeyRemoveDialog({ stream, name, kind, revision, seenAt, onClose }: KeyRemoveDialogProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const question = useQuestion({ bucket: stream });
@@ -29,7 +31,7 @@ export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRe
       question={() =>
         question(kind === 'purge' ? 'keyPurge' : 'keyDelete', `guard:keyWrite.${kind}`, { name: named(name) })
       }
-      onConfirm={() => ask('keyWrite', { stream, key: name, write: { kind, revision } })}
+      onConfirm={() => ask('keyWrite', { stream, key: name, seenAt, write: { kind, revision } })}
       onClose={onClose}
     />
   );

@@ -1,3 +1,4 @@
+import type { ServerMs } from '#domain/base/time.ts';
 import { useEncoded, EditAsJson, EncodingField } from '#flows/messages/protobuf/encoding-field.tsx';
 import { subjectOfKey } from '#domain/base/bucket-names.ts';
 import { useId, useState } from 'react';
@@ -47,11 +48,13 @@ export interface KeyWriteDialogProps {
   readonly current: Uint8Array | null;
   /** The key's current revision; 0 if it does not exist. */
   readonly revision: Count;
+  /** When that was written. */
+  readonly at?: ServerMs | undefined;
   readonly onClose: () => void;
 }
 
 /** Writes a value. The input is kept if the write is rejected, since another client may have written first. */
-export function KeyWriteDialog({ stream, name, current, revision, onClose }: KeyWriteDialogProps) {
+export function KeyWriteDialog({ stream, name, current, revision, at, onClose }: KeyWriteDialogProps) {
   const { t } = useTranslation();
   const form = useId();
   const ask = useRunAccountQuery();
@@ -66,6 +69,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const { account, name: streamName } = streamPlace(stream);
   const origin = { account, subject: subjectOfKey(streamName, key), headers: [] };
   const encoded = useEncoded(account, file === null ? type : '', value);
+  const [seen] = useState({ revision, at });
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
@@ -78,7 +82,13 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
     setProblem(null);
     const bytes = encoded?.ok ? encoded.value : bodyOf(value, file);
     const wanted = expected.trim() === '' ? null : count(BigInt(expected.trim()));
-    const answer = await ask('keyWrite', { stream, key, write: { kind: 'put', value: bytes, revision: wanted } });
+    const seenAt = wanted === seen.revision && seen.at !== undefined && { seenAt: seen.at };
+    const answer = await ask('keyWrite', {
+      stream,
+      key,
+      ...seenAt,
+      write: { kind: 'put', value: bytes, revision: wanted },
+    });
     setBusy(false);
     if (answer.ok) onClose();
     else setProblem(answer.error);

@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import type { ListedObject } from '#domain/buckets/buckets.ts';
-import type { Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 import { useJob } from '#state/actions/use-job.ts';
@@ -32,7 +31,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const mayDelete = useMay('query:objectDelete');
   const question = useQuestion({ bucket: stream });
   const asMirror = useMirrorRefusal(stream);
-  const [revisionToDelete, setRevisionToDelete] = useState<Count | null>(null);
+  const [toDelete, setToDelete] = useState<Pick<ListedObject, 'revision' | 'modified'> | null>(null);
   const { entry, name, misnamed, more, description, size, chunks, digest, modified, metadata, headers, link } = object;
   const isBusy = download.view.state === 'running' || download.view.state === 'starting';
   const pairs = [...Object.entries(metadata), ...headers];
@@ -75,22 +74,22 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
           {mayDelete && (
             <Button
               refused={canChange ? asMirror : t('client:connection.refused')}
-              onClick={() => setRevisionToDelete(object.revision)}
+              onClick={() => setToDelete({ revision: object.revision, modified: object.modified })}
             >
               {t('buckets:objects.delete')}
             </Button>
           )}
         </div>
       </div>
-      {revisionToDelete !== null && (
+      {toDelete !== null && (
         <ConfirmDialog
           title={t('buckets:objects.deleteTitle', { name: fullName(name) })}
           body={t('buckets:objects.deleteBody')}
           confirm={t('buckets:objects.deleteDo')}
           toType={name}
           question={() => question('objectDelete', 'guard:objectDelete', { name: named(name) })}
-          onConfirm={() => ask('objectDelete', { stream, entry, revision: revisionToDelete })}
-          onClose={() => setRevisionToDelete(null)}
+          onConfirm={() => ask('objectDelete', { stream, entry, ...toDelete })}
+          onClose={() => setToDelete(null)}
         />
       )}
     </Panel>

@@ -46,7 +46,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const replacing = !isTaken ? undefined : mayReplace ? typed.refused : t('removal:needsRight');
   const start = () => {
     if (!isReady || replacing !== undefined) return;
-    const replaces = isTaken && { replaces: replaced.revision };
+    const replaces = isTaken && { replaces: replaced.revision, modified: replaced.modified };
     upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file, ...replaces } });
     onClose();
   };

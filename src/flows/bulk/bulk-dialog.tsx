@@ -55,10 +55,11 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
       ? [stream.account]
       : [],
   );
-  const confirmed = allowed.map(({ stream, plan: { basis, removes } }) => ({
+  const confirmed = allowed.map(({ stream, plan: { basis, removes, seen } }) => ({
     stream: stream.key,
     basis,
     ...(removes && { removes }),
+    ...(seen && { seen }),
   }));
   const count = allowed.length;
   const done = new Set(

@@ -1,3 +1,4 @@
+import type { PublishArgs } from '#domain/publishing/publish.ts';
 import { useDraftEncoding } from './use-draft-encoding.tsx';
 import { useState } from 'react';
 import * as v from 'valibot';
@@ -136,7 +137,7 @@ function Publisher({
   const { sent, fault, field } = useDraftEncoding(stream, draft, original, change);
   const question = useQuestion({ stream });
   const questionFor = (count: number) => question('publish', 'guard:publish', { count, subject: named(draft.subject) });
-  const send = async (confirmed: { readonly rollupBasis?: string } = {}) => {
+  const send = async (confirmed: Pick<PublishArgs, 'rollup'> = {}) => {
     if (sending) return;
     setSending(true);
     const publication = original === null ? publicationOf(sent) : republicationOf(original, sent);
@@ -208,9 +209,9 @@ function Publisher({
           <RollupDialog
             rollup={{ stream, subject: draft.subject, headers }}
             onClose={() => setConfirming(false)}
-            onConfirm={({ basis }) => {
+            onConfirm={(confirmed) => {
               setConfirming(false);
-              void send({ rollupBasis: basis });
+              void send({ rollup: confirmed });
             }}
           />
         )}

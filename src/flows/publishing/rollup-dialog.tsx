@@ -1,4 +1,7 @@
-import { isScheduledRollup, type RollupArgs, type RollupPlan } from '#domain/publishing/rollup.ts';
+import { useState } from 'react';
+import { withRise } from '#domain/base/removal.ts';
+import type { PublishArgs } from '#domain/publishing/publish.ts';
+import { isScheduledRollup, type RollupArgs } from '#domain/publishing/rollup.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { useAccountQuery } from '#state/account/use-account-query.ts';
@@ -18,9 +21,11 @@ import { useTypedName } from '#flows/use-typed-name.tsx';
 
 const recountEvery: DurationMs = 3000;
 
+type Confirmed = NonNullable<PublishArgs['rollup']>;
+
 interface RollupDialogProps {
   readonly rollup: RollupArgs;
-  readonly onConfirm: (plan: RollupPlan) => void;
+  readonly onConfirm: (confirmed: Confirmed) => void;
   readonly onClose: () => void;
 }
 
@@ -31,6 +36,11 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
   const { name } = streamPlace(stream);
   const answer = useAccountQuery('rollupPlan', rollup, { every: recountEvery, keep: false });
   const plan = answer?.ok === true ? answer.value : null;
+  const [shown, setShown] = useState<Confirmed>();
+  if (plan !== null && (plan.messages !== shown?.atMost || plan.basis !== shown.basis)) {
+    const counted: Confirmed = { basis: plan.basis, atMost: plan.messages };
+    setShown(withRise(shown ?? counted, counted));
+  }
   const question = useQuestion({ stream });
   const typed = useTypedName(name);
   return (
@@ -41,13 +51,13 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
       actions={
         <>
           <Button onClick={onClose}>{t('actions:cancel')}</Button>
-          {plan !== null && (
+          {plan !== null && shown && (
             <GuardedButton
               look="danger"
               isDestructive
               refused={typed.refused}
               question={() => question('streamPurge', 'guard:purge', { count: plan.messages })}
-              onConfirm={() => onConfirm(plan)}
+              onConfirm={() => onConfirm(shown)}
             >
               {t('client:rollup.confirm')}
             </GuardedButton>
@@ -68,6 +78,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
             <p className="type-strong">
               {t('effects:purgeAtMost', { count: plan.messages, of: formatCount(plan.of) })}
             </p>
+            {shown?.isRising && <p>{t('removal:rising')}</p>}
           </>
         )}
         {isScheduledRollup(headers) && <p>{t('client:rollup.scheduled')}</p>}

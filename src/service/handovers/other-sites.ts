@@ -24,6 +24,7 @@ export const noOtherClusters: OtherClusters = {
 /** What each method gives while its cluster is away. */
 const whileAway: { readonly [Name in Method]: Awaited<ReturnType<HandoverSite[Name]>> } = {
   request: err({ kind: 'notLive' }),
+  change: err({ kind: 'notLive' }),
   publish: err({ kind: 'notLive' }),
   digests: err({ kind: 'noResponse' }),
   shortReplicas: null,
@@ -40,6 +41,7 @@ export function remoteSite(others: OtherClusters, cluster: string): HandoverSite
       ((await others.call(cluster, { method, args })) ?? whileAway[method]) as (typeof whileAway)[Name];
   return {
     request: remote('request'),
+    change: remote('change'),
     publish: remote('publish'),
     digests: remote('digests'),
     shortReplicas: remote('shortReplicas'),

@@ -1,6 +1,7 @@
 /** The two documents of the state folder that handovers use. */
 import * as v from 'valibot';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import { serverMs } from '#domain/base/time.ts';
 import { handoverKinds, handoverStates, simpleTroubles, stepNames } from '#domain/handovers/handover.ts';
 import type { OriginNote } from '#domain/handovers/origin-note.ts';
 import type { HandoverRecord } from '#domain/handovers/record.ts';
@@ -11,6 +12,7 @@ import { saved } from '#service/state/history-format.ts';
 const { time, stream } = saved;
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 const number = v.number();
+const serverTime = v.nullable(v.pipe(number, v.transform(serverMs)));
 const end = v.object({ cluster: v.nullable(v.string()), stream });
 const consumers = list(v.object({ name: v.string(), settings: v.string(), floor: number, delivered: number }));
 const failure = v.custom<AccountQueryFailure>((value) => isRecord(value) && typeof value['kind'] === 'string');
@@ -43,6 +45,16 @@ const record: v.GenericSchema<unknown, HandoverRecord> = v.object({
     inBoth: number,
     superseded: number,
   }),
+  seen: v.exactOptional(
+    v.object({
+      created: v.exactOptional(serverTime),
+      messages: number,
+      firstSeq: number,
+      lastSeq: number,
+      firstTime: serverTime,
+      lastTime: serverTime,
+    }),
+  ),
   old: v.string(),
   wanted: v.string(),
   canReset: v.boolean(),

@@ -2,7 +2,6 @@ import type { PipelineDeps } from '#commands/deps.ts';
 import { HandoverRun, type HandoverHost } from '#commands/handovers/handover-run.ts';
 import { readPlan, type PlanHost } from '#commands/handovers/read-plan.ts';
 import { siteOf } from '#commands/handovers/site.ts';
-import type { HandoverAttempt } from '#commands/handovers/site-stream.ts';
 import type { Ops } from '#contract/contract.ts';
 import { keepMapIdentity } from '#domain/base/equality.ts';
 import { accountInKey, type AccountId } from '#domain/base/ids.ts';
@@ -24,6 +23,7 @@ import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/
 import { randomId } from '#lib/random-id.ts';
 import { err, ok } from '#lib/result.ts';
 import { Serial } from '#lib/serial.ts';
+import type { HandoverAttempt } from '#commands/handovers/step-error.ts';
 import { OriginNotes } from './origin-notes.ts';
 import { remoteSite, type OtherClusters } from './other-sites.ts';
 import { handoversDocument, originsDocument, readHandovers, readOrigins } from './saved.ts';
@@ -158,8 +158,10 @@ export class ServedHandovers implements EngineModule {
     const cluster = choices.kind === 'convert' ? choices.to.cluster : null;
     if (!(await this.#mayActIn(cluster, person))) return ok(refusedPlan('notAvailableThere'));
     const planned = await readPlan(host, choices);
+    const holder = choices.kind === 'convert' ? host.deps.runOn?.(choices.stream) : undefined;
     const isBusy =
-      planned.ok && this.#rivalsOf(choices, planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record));
+      holder !== undefined ||
+      (planned.ok && this.#rivalsOf(choices, planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record)));
     return isBusy ? ok(refusedPlan('busy')) : planned;
   }
 
@@ -212,9 +214,13 @@ export class ServedHandovers implements EngineModule {
       state: runStates[run.record.state],
       progress: { done: run.record.step, of: run.record.steps.length },
     });
+    const own = run.record.legs
+      .flatMap(({ from, to }) => [from, to])
+      .flatMap((end) => (end.cluster === null ? [end.stream] : []));
+    const holds = () => (isOver(run.record) ? [] : own);
     const head = { task: { kind, stream }, account: accountInKey(stream), person, byTenant: false, startedAt };
     this.#runs.set(id, run);
-    this.context.modules.get(RunsModule).add(head, { status, hasOwnControls: true }, id);
+    this.context.modules.get(RunsModule).add(head, { status, holds, hasOwnControls: true }, id);
     this.context.onChange();
   }
 }

@@ -89,9 +89,9 @@ export class MonitoringTransport implements Transport {
     return replies[0] === undefined ? err(damaged[0] ?? { code: 'damaged' }) : ok(replies[0]);
   }
 
-  change(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>> {
+  sendChange(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>> {
     const { user } = this.options;
-    if (user !== null && !/(^|\.)\$(SYS|JS)\./.test(subject)) return user.change(subject, body, options);
+    if (user !== null && !/(^|\.)\$(SYS|JS)\./.test(subject)) return user.sendChange(subject, body, options);
     return Promise.resolve(err({ code: 'denied', operation: 'publish' }));
   }
 

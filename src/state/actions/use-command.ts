@@ -1,6 +1,7 @@
 import { keepPreviousData, type QueryFunctionContext } from '@tanstack/react-query';
-import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { isBoundedRemoval, type Command, type Outcome, type Plan } from '#domain/actions/commands/command.ts';
 import { isTransientRefusal } from '#domain/actions/commands/refusal.ts';
+import { withRise } from '#domain/base/removal.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { ok, type Result } from '#lib/result.ts';
@@ -14,9 +15,15 @@ import { announceAction } from './own-actions.ts';
  */
 export function usePlan(command: Command): Result<Plan, OpError> | null {
   const engine = useEngine();
-  const queryFn = ({ signal, queryKey }: QueryFunctionContext) => {
+  const queryFn = async ({ signal, queryKey }: QueryFunctionContext) => {
     const last = queries.getQueryData<Result<Plan, OpError>>(queryKey);
-    return engine.request('planCommand', command, signal, isSettled(last) ? asPoll(queryKey, planEvery) : {});
+    const next = await engine.request(
+      'planCommand',
+      command,
+      signal,
+      isSettled(last) ? asPoll(queryKey, planEvery) : {},
+    );
+    return next.ok && last?.ok ? ok(withRisingRemoval(last.value, next.value)) : next;
   };
   // The previous plan stays while a new one loads. Each plan names the command it belongs to.
   const options = { queryFn, refetchInterval: planEvery, placeholderData: keepPreviousData };
@@ -24,6 +31,13 @@ export function usePlan(command: Command): Result<Plan, OpError> | null {
 }
 
 const planEvery: DurationMs = 2000;
+
+/** `earlier` can also be that of a dialog which was closed long ago. */
+function withRisingRemoval(earlier: Plan, plan: Plan): Plan {
+  const isComparable = earlier.permit.kind === 'allowed' && plan.madeAt - earlier.madeAt < 10 * planEvery;
+  if (plan.removes === undefined || isBoundedRemoval(plan.command) || !isComparable) return plan;
+  return { ...plan, removes: withRise(earlier.removes, plan.removes) };
+}
 
 /** The engine may hold back a poll, so a plan that is about to change is not asked for as one. */
 function isSettled(plan: Result<Plan, OpError> | undefined): boolean {

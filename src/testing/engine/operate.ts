@@ -117,8 +117,8 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
         const dialled = await connectTransport(...args);
         if (!dialled.ok) return dialled;
         const transport = dialled.value;
-        const change = transport.change.bind(transport);
-        transport.change = async (...sent) => {
+        const change = transport.sendChange.bind(transport);
+        transport.sendChange = async (...sent) => {
           await before();
           return change(...sent);
         };

@@ -132,7 +132,7 @@ export function fakeTransport(
       const [first] = gathered.value.replies;
       return first ? ok(first) : err({ code: 'timeout' });
     },
-    change: (subject, body, options) => transport.request(subject, body, options),
+    sendChange: (subject, body, options) => transport.request(subject, body, options),
     subscribe(subject, handler) {
       const entry = { subject, handler };
       handlers.add(entry);

@@ -35,14 +35,16 @@ const nameInUse = { error: { code: 400, err_code: 10058, description: 'stream na
 
 /** The part of a handover's site that these streams can answer. */
 export function scriptedSite(world: ScriptedStreams): object {
+  const request = (_to: unknown, sent: ScriptedRequest) => {
+    if (world.isCut) return Promise.resolve(err({ kind: 'notLive' }));
+    const reply = respond(world, sent);
+    return Promise.resolve(
+      reply ? ok(new TextEncoder().encode(JSON.stringify(reply))) : err({ kind: 'outcomeUnknown' }),
+    );
+  };
   return {
-    request(_api: unknown, request: ScriptedRequest) {
-      if (world.isCut) return Promise.resolve(err({ kind: 'notLive' }));
-      const reply = respond(world, request);
-      return Promise.resolve(
-        reply ? ok(new TextEncoder().encode(JSON.stringify(reply))) : err({ kind: 'outcomeUnknown' }),
-      );
-    },
+    request,
+    change: request,
     publish: () => Promise.resolve(err({ kind: 'silent' })),
     shortReplicas: () => Promise.resolve([]),
     digests({

@@ -98,8 +98,8 @@ export async function openConclave(
     connectTransport: async (...args) => {
       const dialled = await connectTransport(...args);
       if (!dialled.ok) return dialled;
-      const change = dialled.value.change.bind(dialled.value);
-      dialled.value.change = async (...sent) => {
+      const change = dialled.value.sendChange.bind(dialled.value);
+      dialled.value.sendChange = async (...sent) => {
         await beforeChange(JSON.stringify(sent[0]));
         const move = followed.get(sent[0]);
         if (move && commands)

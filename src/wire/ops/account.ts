@@ -20,19 +20,10 @@ import {
   text,
   type ReplyFields,
 } from '#wire/decode.ts';
+import type { Page } from '#wire/decoded.ts';
 import { exact } from '#wire/exact.ts';
 import { apiFamily } from '#wire/family.ts';
 import { consumerInfoOf } from './consumer-info.ts';
-
-/** One page of a list. */
-export interface Page<Item> {
-  readonly items: readonly Item[];
-  readonly total: number;
-  /** Number of names that the page covers, with or without details. The next page starts after them. */
-  readonly limit: number;
-  /** Listed by the servers but not among the items: a leader did not respond in time, or a newer server is required. */
-  readonly missing: number;
-}
 
 /**
  * `JSApiListLimit`
@@ -104,17 +95,32 @@ export const consumerListPage = apiFamily<Page<StreamConsumers['consumers'][numb
 });
 
 /** The same with each consumer's state. */
-export const consumerStatePage = apiFamily('CONSUMER.LIST', (reply) => {
-  // On 2.11, a consumer with no server left has a row without a name. It is listed in `missing` too.
-  const items = rows(reply, 'consumers', fields)
-    .filter((row) => optional(row, 'name', text, '') !== '')
-    .map((row) => ({ name: field(row, 'name', named(consumerName)), ...consumerInfoOf(row) }));
-  // Conclave's own temporary consumers get no application's messages, so it does not matter if one is silent.
-  const silent = rows(reply, 'missing', text).filter(
-    (name) => isReader(name) && !items.some((one) => one.name === name),
-  );
-  const listed = page(reply, items);
-  return { ...listed, missing: listed.missing - silent.length };
+export const consumerStatePage = consumerPage((row) => ({
+  name: field(row, 'name', named(consumerName)),
+  ...consumerInfoOf(row),
+}));
+
+export function consumerPage<Item extends { readonly name: string }>(itemOf: (row: ReplyFields) => Item) {
+  return apiFamily('CONSUMER.LIST', (reply) => {
+    // On 2.11, a consumer with no server left has a row without a name. It is listed in `missing` too.
+    const items = rows(reply, 'consumers', fields)
+      .filter((row) => optional(row, 'name', text, '') !== '')
+      .map(itemOf);
+    // Conclave's own temporary consumers get no application's messages, so it does not matter if one is silent.
+    const silent = rows(reply, 'missing', text).filter(
+      (name) => isReader(name) && !items.some((one) => one.name === name),
+    );
+    const listed = page(reply, items);
+    return { ...listed, missing: listed.missing - silent.length };
+  });
+}
+
+/** `STREAM.NAMES` or `CONSUMER.NAMES`, 1,024 per page. */
+export const namesPage = apiFamily<Page<string>>('NAMES', (reply) => {
+  const items = [...rows(reply, 'streams', text), ...rows(reply, 'consumers', text)];
+  const total = optional(reply, 'total', size, items.length);
+  // An empty page before the end would be asked for again and again.
+  return { items, total, limit: items.length || total, missing: items.length === 0 ? total : 0 };
 });
 
 /** `$JS.API.INFO`: one set of limits, or one per replica count (`tiers`: `R1`, `R3`). */

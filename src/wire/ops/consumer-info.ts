@@ -11,7 +11,6 @@ import {
   nanoseconds,
   optional,
   rows,
-  size,
   text,
   textOrNull,
   timeOrNull,
@@ -22,11 +21,6 @@ import { apiFamily } from '#wire/family.ts';
 
 /** `CONSUMER.INFO`: the consumer's state and configuration. */
 export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', consumerInfoOf);
-
-/** One page of `CONSUMER.LIST`. */
-export const consumerStatesReply = apiFamily('CONSUMER.LIST', (reply) =>
-  rows(reply, 'consumers', (row) => consumerInfoOf(fields(row))),
-);
 
 export function consumerInfoOf(reply: ReplyFields): ConsumerInfoResult {
   const given = field(reply, 'config', fields);
@@ -83,9 +77,3 @@ function pinnedGroup(value: unknown): PriorityGroup {
     since: client === null ? null : optional(group, 'pinned_ts', timeOrNull, null),
   };
 }
-
-/** `CONSUMER.NAMES`, one page of 1,024. */
-export const consumerNamesPage = apiFamily('CONSUMER.NAMES', (reply) => ({
-  total: field(reply, 'total', size),
-  names: rows(reply, 'consumers', text),
-}));

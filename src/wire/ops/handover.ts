@@ -1,19 +1,20 @@
-import { isReader } from '#domain/cluster/verification/readers.ts';
 import { isObject, plain, type JsonObject } from '#domain/config/schema/write.ts';
 import type { SeenConsumer } from '#domain/handovers/consumers.ts';
 import type { SeenStream } from '#domain/handovers/plan.ts';
-import { field, fields, Mismatch, optional, rows, size, text, timeOrNull, type ReplyFields } from '#wire/decode.ts';
+import { field, fields, Mismatch, optional, size, text, timeOrNull, type ReplyFields } from '#wire/decode.ts';
 import { exact } from '#wire/exact.ts';
 import { apiFamily } from '#wire/family.ts';
 import { groupFacts } from '#wire/raft.ts';
+import { consumerPage } from './account.ts';
 
-/** `STREAM.INFO`, with the configuration exactly as received. `null`: a follower has responded for want of a leader. */
-export const seenStreamReply = apiFamily<SeenStream | null>('STREAM.INFO', (reply) => {
+/** `STREAM.INFO`, with the configuration exactly as received. `leaderless`: a follower has responded for want of a leader. */
+export const seenStreamReply = apiFamily<SeenStream | 'leaderless'>('STREAM.INFO', (reply) => {
   const [config, state] = [field(reply, 'config', fields), field(reply, 'state', fields)];
   const { leader, replicas: followers } = groupFacts(optional(reply, 'cluster', fields, {}));
   const replicas = optional(config, 'num_replicas', size, 1);
-  if (leader === null && replicas > 1) return null;
+  if (leader === null && replicas > 1) return 'leaderless';
   return {
+    created: optional(reply, 'created', timeOrNull, null),
     settings: asReceived(config),
     state: asReceived(state),
     messages: field(state, 'messages', size),
@@ -34,19 +35,7 @@ export const settingsReply = apiFamily<JsonObject>('STREAM.INFO', (reply) =>
 
 export const seenConsumerReply = apiFamily<SeenConsumer>('CONSUMER.INFO', seenConsumer);
 
-/** One page of `CONSUMER.LIST`, without Conclave's own. `isWhole`: the leader of each consumer has responded. */
-export const seenConsumersReply = apiFamily('CONSUMER.LIST', (reply) => {
-  const named = rows(reply, 'consumers', fields).filter((row) => optional(row, 'name', text, '') !== '');
-  return {
-    consumers: named.map(seenConsumer).filter(({ name }) => !isReader(name)),
-    isWhole: rows(reply, 'missing', text).every(isReader),
-    total: optional(reply, 'total', size, 0),
-    limit: field(reply, 'limit', size),
-  };
-});
-
-/** `STREAM.NAMES` */
-export const namesReply = apiFamily('STREAM.NAMES', (reply) => rows(reply, 'streams', text));
+export const seenConsumerPage = consumerPage(seenConsumer);
 
 function seenConsumer(reply: ReplyFields): SeenConsumer {
   return {

@@ -1,5 +1,6 @@
 import type { StreamContent } from '#domain/actions/commands/preflight.ts';
 import { add, type Count } from '#domain/base/count.ts';
+import { identityOf } from '#domain/cluster/model/identity.ts';
 import type { StoredData } from '#domain/config/stream/stored-data.ts';
 import { patternMatches } from '#domain/session/access/rights.ts';
 import { counter, entries, field, fields, flag, optional, size, text, type ReplyFields } from '#wire/decode.ts';
@@ -29,6 +30,7 @@ export const streamInfoReply = apiFamily<StreamInfoResponse>('STREAM.INFO', (rep
     stored,
     content: {
       created,
+      identity: identityOf(stored),
       messages,
       firstSeq: field(state, 'first_seq', counter),
       lastSeq: field(state, 'last_seq', counter),

@@ -3,6 +3,7 @@ import { compare } from '#domain/base/count.ts';
 import { hasFault } from '#domain/base/version.ts';
 import type { StreamWithState } from '#domain/cluster/losses/compare.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
+import { hasOldMessages, processSince } from '#domain/cluster/model/identity.ts';
 import { quorumOf } from '#domain/cluster/raft/quorum.ts';
 import { peersOf } from '#domain/actions/preconditions/group.ts';
 import type { Baseline } from './baseline.ts';
@@ -19,8 +20,7 @@ export function mayHideLoss(model: ClusterModel, baseline: Baseline, stream: Str
 function mayHaveStartedAgain(model: ClusterModel, baseline: Baseline, { state }: StreamWithState): boolean {
   const { stream: old } = baseline;
   if (old.config?.storage !== 'memory') return false;
-  const hasOldMessage = state.messages !== 0 && (state.firstTime ?? Infinity) <= (old.state.lastTime ?? -Infinity);
-  return restartedPeers(model, baseline).length >= quorumOf(peersOf(old).length) && !hasOldMessage;
+  return restartedPeers(model, baseline).length >= quorumOf(peersOf(old).length) && !hasOldMessages(old.state, state);
 }
 
 /**
@@ -36,5 +36,5 @@ function mayHaveLostWrites(model: ClusterModel, baseline: Baseline, { state }: S
 function restartedPeers({ servers }: ClusterModel, { stream, at }: Baseline): readonly ServerModel[] {
   return peersOf(stream)
     .flatMap((name) => servers.get(name) ?? [])
-    .filter(({ isStartOutdated, upSince }) => isStartOutdated ?? (upSince ?? at) > at);
+    .filter((server) => processSince(server, at) === 'replaced');
 }

@@ -4,6 +4,7 @@ import type { Fault } from '#domain/base/server-faults.ts';
 import type { Feature } from '#domain/base/server-features.ts';
 import { allHave, anyHas, versionsIn } from '#domain/base/version.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { ConsumerInterest, StoredMessages } from '#domain/config/removal/stored-messages.ts';
 import type { Limits } from '#domain/config/stream/context.ts';
 import type { AccessLevel } from '#domain/session/access/levels.ts';
@@ -27,8 +28,10 @@ export interface PermitContext {
   readonly stored?: ReadonlyMap<StreamKey, StoredMessages | null>;
   /** The stream's consumers, if the command can cost them outstanding acks. `null`: they could not be read. */
   readonly listedConsumers?: readonly ConsumerInterest[] | null;
-  /** Whether a conversion that is not over involves the command's stream. */
-  readonly isConverting?: boolean;
+  /** Whether a run has the command's stream to itself. */
+  readonly isHeldByRun?: boolean;
+  /** In the check before sending: the stream as it was confirmed. */
+  readonly seen?: StreamIdentity | undefined;
   /** Read for a change of the replica count. */
   readonly accountLimits?: Limits;
 }
@@ -47,6 +50,8 @@ export interface Action<C extends Command> {
   readonly isForAnyGroup?: boolean;
   /** The action depends on the peers, but not on which of them leads. */
   readonly isForAnyLeader?: boolean;
+  /** Its pre-flight check reads all that it touches, so the account is not read again for it. */
+  readonly isByPreflight?: boolean;
   /** What to request before planning, and again to verify. Default: nothing. */
   readonly preflight?: (model: ClusterModel, command: C) => Preflight;
   /** Always returns a plan. A refused one has the reason and whatever else is known. */

@@ -1,3 +1,4 @@
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { Result } from '#lib/result.ts';
 import type { Count } from '#domain/base/count.ts';
 import type {
@@ -224,6 +225,8 @@ export interface Plan {
   readonly effect: Effect;
   /** Absent if the change removes no stored message. Otherwise it is confirmed as a purge is, and needs that right. */
   readonly removes?: Removal;
+  /** The stream whose messages it removes, as it was then. A purge stops at its last sequence. */
+  readonly seen?: StreamIdentity;
   /** The consumers whose position the change can lose, other than those that it deletes or resets on purpose. */
   readonly losesPositions?: readonly ConsumerKey[];
   /** The request to send; `null` if it cannot be built. */
@@ -259,7 +262,7 @@ export type ThinningCause = 'newReplica' | 'earlyWrite' | 'restart' | 'overLimit
 export type AuditOutage = 'down' | 'notFound' | 'rejecting';
 
 /** All that the engine takes from a plan that a page returns: what to do, and the state that was confirmed. */
-export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis' | 'removes'> {
+export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis' | 'removes' | 'seen'> {
   /** An administrator wants it sent even if a required audit stream does not store its entry. */
   readonly emergency?: true;
 }
@@ -270,6 +273,11 @@ export interface ChangeRequest {
   readonly body: string;
   /** The account whose connection to use. Default: the signed-in user's connection. */
   readonly over?: AccountId;
+}
+
+/** Whether a change removes nothing that came after its plan, or was confirmed with all that will come. */
+export function isBoundedRemoval(command: Command): boolean {
+  return command.kind === 'streamDelete' || (command.kind === 'streamPurge' && command.keep === null);
 }
 
 /** The result of verification. An accepted request alone is not an outcome. */

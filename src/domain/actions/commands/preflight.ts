@@ -1,6 +1,7 @@
 import type { Count } from '#domain/base/count.ts';
 import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '#domain/base/ids.ts';
 import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { ConsumerEdit } from '#domain/config/consumer/compare-consumer.ts';
 import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
 import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
@@ -99,6 +100,7 @@ export interface StreamContent extends StreamPosition {
   readonly created: string;
   /** The time of the last message, by the server's clock; `null` if there has been none. */
   readonly lastTime?: ServerMs | null;
+  readonly identity?: StreamIdentity;
   readonly sealed: boolean;
   readonly denyDelete: boolean;
   readonly denyPurge: boolean;

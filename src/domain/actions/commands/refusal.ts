@@ -152,9 +152,11 @@ export type RefusalReason =
   | 'acksUnread'
   /** A new mirror or source can empty a replica of its upstream. */
   | 'upstreamAtRisk'
-  /** A conversion of the stream is not over, and its other stream would not get the change. */
-  | 'converting'
-  /** Just before sending, the change would remove messages, although the confirmed plan did not. */
+  /** A run has the stream to itself. */
+  | 'heldByRun'
+  /** The stream was deleted and created again since the plan, or has started again. */
+  | 'streamReplaced'
+  /** Just before sending, the change would remove more messages than were confirmed. */
   | 'removesMessages';
 
 /** Refusals that an election or a slow reply can cause in a healthy cluster, and that the next poll may clear. */

@@ -1,6 +1,7 @@
 import { streamPlace, type ServerName, type StreamKey } from '#domain/base/ids.ts';
 import { startupGracePeriod } from '#domain/cluster/assembly/forget.ts';
 import type { ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { processSince } from '#domain/cluster/model/identity.ts';
 import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
 
 const storing = ({ servers }: ClusterModel) => [...servers.values()].filter(({ jetstream }) => jetstream !== false);
@@ -50,8 +51,8 @@ export class Knowledge {
     this.#model = model;
     const responding = storing(model).filter(({ presence }) => presence.kind === 'answering');
     // The API lists what is assigned, whether or not it has started.
-    for (const { name, upSince } of model.summary.listing ? [] : responding)
-      if (upSince === null || model.now - upSince < startupGracePeriod) this.#starting.add(name);
+    for (const server of model.summary.listing ? [] : responding)
+      if (processSince(server, model.now - startupGracePeriod) !== 'same') this.#starting.add(server.name);
     this.#domains = new Set(
       [...responding, ...(model.summary.listing ? [model.summary.listing] : [])].map(({ domain }) => domain),
     );

@@ -1,10 +1,19 @@
+import { exceedsRemoval } from '#domain/base/removal.ts';
 import { withDomainOption } from '#domain/base/shell.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
+import { streamSince } from '#domain/cluster/model/identity.ts';
 import { reaches } from '#domain/session/access/levels.ts';
 import { accountAndDomainOf } from '#domain/actions/commands/account-of.ts';
 import type { Action, PermitContext, ReplyKind, Verification } from '#domain/actions/commands/action.ts';
-import type { Command, CommandKind, ConfirmedPlan, Effect, Plan } from '#domain/actions/commands/command.ts';
+import {
+  isBoundedRemoval,
+  type Command,
+  type CommandKind,
+  type ConfirmedPlan,
+  type Effect,
+  type Plan,
+} from '#domain/actions/commands/command.ts';
 import {
   noPreflight,
   noPreflightResult,
@@ -15,8 +24,8 @@ import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { sameBasis } from '#domain/actions/preconditions/group.ts';
 import { consumerCreate, consumerUpdate } from './consumer-config.ts';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery.ts';
-import { withConversion } from './converting.ts';
 import { withGrantedStop } from './granted-stop.ts';
+import { withRun } from './held-by-run.ts';
 import { withLostAcks } from './lost-acks.ts';
 import { withLostPositions } from './lost-positions.ts';
 import { metaRescue } from './meta-rescue.ts';
@@ -69,7 +78,7 @@ const actions: Actions = {
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
   const own = withinLevel(model, planOf(model, command.kind, command, context), context);
-  const plan = [withGrantedStop, withConversion, withRemoval, withLostAcks, withLostPositions].reduce(
+  const plan = [withGrantedStop, withRun, withRemoval, withLostAcks, withLostPositions].reduce(
     (made, add) => add(made, model, context),
     own,
   );
@@ -129,8 +138,23 @@ export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
   return actions[command.kind].verifyWithin ?? (changesPeers(command, effect) ? replicationDeadline : electionDeadline);
 }
 
-/** Whether a plan's basis is unchanged in a later plan for the same command. */
-export function isPlanStillValid({ command, basis }: ConfirmedPlan, later: Plan): boolean {
+export function isByPreflight({ kind }: Command): boolean {
+  return actions[kind].isByPreflight === true;
+}
+
+/** Why a later plan for the same command is not the one that was confirmed, or `null`. */
+export function departureFrom(confirmed: ConfirmedPlan, later: Plan): RefusalReason | 'planChanged' | null {
+  if (!isOnSameBasis(confirmed, later)) return 'planChanged';
+  const { command, seen, removes } = confirmed;
+  const sameness = seen && later.seen ? streamSince(seen, later.seen) : 'same';
+  if (sameness !== 'same') return sameness === 'replaced' ? 'streamReplaced' : 'planChanged';
+  if (later.removes === undefined || (command.kind === 'streamDelete' && removes !== undefined)) return null;
+  // Within the confirmed sequences, only a leader that had lost messages can have counted too few.
+  const count = isBoundedRemoval(command) && removes !== undefined ? later.removes.atLeast : later.removes.atMost;
+  return exceedsRemoval(count, removes) ? 'removesMessages' : null;
+}
+
+function isOnSameBasis({ command, basis }: ConfirmedPlan, later: Plan): boolean {
   const { isForAnyGroup, isForAnyLeader } = actions[command.kind];
   if (isForAnyGroup) return basis.asked === later.basis.asked;
   return sameBasis(isForAnyLeader ? { ...basis, leader: later.basis.leader } : basis, later.basis);

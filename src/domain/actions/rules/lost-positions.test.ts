@@ -6,7 +6,7 @@ import { accountId, consumerPlace, domainName, peerId, serverName, streamKey, st
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { defaultMaxAge } from '#domain/actions/commands/action.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
-import { isPlanStillValid, planCommand } from './actions.ts';
+import { departureFrom, planCommand } from './actions.ts';
 
 const domain = domainName('');
 const stream = streamKey(domain, accountId('APP'), streamName('S'));
@@ -76,9 +76,9 @@ it.each<[string, Command]>([
   ['removing a peer', { kind: 'streamPeerRemove', stream, server: n3 }],
 ])('the plan for %s has changed if a durable consumer that it did not name turns out to be at risk', (_, command) => {
   const plan = (read: string[], config = {}) => planOf(command, '2.14.10', read, config);
-  expect(isPlanStillValid(plan(servers), plan(servers))).toBe(true);
-  expect(isPlanStillValid(plan(['n1', 'n2']), plan(servers))).toBe(false);
-  expect(isPlanStillValid(plan(['n1', 'n2'], { durable: false }), plan(servers, { durable: false }))).toBe(true);
+  expect(departureFrom(plan(servers), plan(servers))).toBeNull();
+  expect(departureFrom(plan(['n1', 'n2']), plan(servers))).toBe('planChanged');
+  expect(departureFrom(plan(['n1', 'n2'], { durable: false }), plan(servers, { durable: false }))).toBeNull();
 });
 
 it.each([

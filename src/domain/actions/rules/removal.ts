@@ -5,6 +5,7 @@ import { consumerPlace, streamName, streamPlace, type StreamKey } from '#domain/
 import type { Removal } from '#domain/base/removal.ts';
 import { anyHas, versionsIn } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import { upstreamOf } from '#domain/cluster/model/upstreams.ts';
 import { removalByPurge, removalOf, uncounted, type ContentChange } from '#domain/config/removal/removal.ts';
 import { readRequestedConfig } from '#domain/config/schema/compare-config.ts';
@@ -27,7 +28,9 @@ export function withRemoval(plan: Plan, model: ClusterModel, context: PermitCont
   const upstreams = newUpstreams(model, plan.command, context.preflight ?? noPreflightResult);
   const isRefused = plan.permit.kind === 'allowed' && upstreams.some((one) => mayEmptyReplica(model, one));
   if (isRefused) return { ...plan, permit: { kind: 'refused', reason: 'upstreamAtRisk' } };
-  return removes === undefined ? plan : { ...plan, removes };
+  if (removes === undefined) return plan;
+  const seen = context.preflight?.kind === 'streamContent' ? context.preflight.content.identity : undefined;
+  return { ...plan, removes, ...(seen && { seen }) };
 }
 
 function mayEmptyReplica({ servers }: ClusterModel, { upstream }: NewUpstream): boolean {
@@ -38,7 +41,7 @@ function mayEmptyReplica({ servers }: ClusterModel, { upstream }: NewUpstream): 
 
 function removalIn({ command, effect }: Plan, model: ClusterModel, context: PermitContext): Removal | undefined {
   const { preflight = noPreflightResult, stored } = context;
-  if (command.kind === 'streamPurge') return purgeRemoval(command, preflight);
+  if (command.kind === 'streamPurge') return purgeRemoval(upToSeen(command, context.seen), preflight);
   if (command.kind === 'streamDelete') return purgeRemoval(everything, preflight);
   if (command.kind === 'messageDelete') return { atLeast: 1, atMost: 1 };
   if (command.kind === 'streamCancelMove') {
@@ -67,6 +70,15 @@ function together(a: Removal, b: Removal): Removal {
     atMost: a.atMost === null || b.atMost === null ? null : add(a.atMost, b.atMost),
     upstreams: [...(a.upstreams ?? []), ...(b.upstreams ?? [])],
   };
+}
+
+/** A purge leaves the messages that arrive after its plan. One that keeps the newest cannot name a sequence too. */
+export function upToSeen<Wanted extends Purge>(
+  purge: Wanted,
+  seen: Pick<StreamIdentity, 'lastSeq'> | null | undefined,
+): Wanted {
+  const isOpenEnded = purge.upToSequence === null && purge.keep === null;
+  return seen && isOpenEnded ? { ...purge, upToSequence: add(seen.lastSeq, 1) } : purge;
 }
 
 export function purgeRemoval({ filter, upToSequence, keep }: Purge, preflight: PreflightResult | undefined) {

@@ -49,11 +49,11 @@ const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('a purge', () => {
   it.each([
-    [{}, '', 90, 90],
+    [{}, '{"seq":101}', 90, 90],
     [{ keep: 10 }, '{"keep":10}', 80, 80],
     [{ upToSequence: 31 }, '{"seq":31}', 20, 20],
     [{ upToSequence: 101 }, '{"seq":101}', 90, 90],
-    [{ filter: 'S.a' }, '{"filter":"S.a"}', 90, 90],
+    [{ filter: 'S.a' }, '{"filter":"S.a","seq":101}', 90, 90],
     [{ filter: 'S.a', upToSequence: 31 }, '{"filter":"S.a","seq":31}', 20, 20],
     [{ upToSequence: 9_007_199_254_740_993n }, '{"seq":9007199254740993}', 90, 90],
   ] as const)('%o is sent as %s and counts %s messages', (change, body, messages, least) => {

@@ -9,8 +9,9 @@ import type { Command, Effect } from '#domain/actions/commands/command.ts';
 import { noPreflightResult, type PreflightResult, type StreamContent } from '#domain/actions/commands/preflight.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { basisOf } from '#domain/actions/preconditions/group.ts';
+import { streamSince } from '#domain/cluster/model/identity.ts';
 import { assetPlan, jsonBody, streamRefusal } from './asset.ts';
-import { purgeRemoval } from './removal.ts';
+import { purgeRemoval, upToSeen } from './removal.ts';
 
 type PurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 type MessageDelete = Extract<Command, { kind: 'messageDelete' }>;
@@ -23,18 +24,19 @@ type MessagesGo = Extract<Effect, { kind: 'messagesGo' }>;
 export const streamPurge: Action<PurgeCommand> = {
   reply: 'success',
   changesPeers: false,
+  isByPreflight: true,
   preflight: (_model, { stream, filter }) => ({ kind: 'streamContent', stream, filter }),
   plan: (model, command, context) => {
     const content = contentIn(context.preflight);
     const { name } = streamPlace(command.stream);
     const { filter, upToSequence, keep } = command;
     return assetPlan(command, command.stream, context, {
-      reason: purgeRefusal(model, command, content, context),
+      reason: purgeRefusal(model, upToSeen(command, context.seen), content, context),
       basis: basisIn(model, command.stream, content?.created),
-      effect: purgeEffect(content),
+      effect: purgeEffect(content && { ...content, lastSeq: context.seen?.lastSeq ?? content.lastSeq }),
       request: {
         tokens: ['STREAM', 'PURGE', name],
-        body: isFullPurge(command) ? '' : jsonBody({ filter, seq: upToSequence, keep }),
+        body: jsonBody({ filter, seq: upToSeen(command, context.seen ?? content).upToSequence, keep }),
       },
       cli: natsCommand(
         'stream purge',
@@ -65,6 +67,7 @@ export const streamPurge: Action<PurgeCommand> = {
 export const messageDelete: Action<MessageDelete> = {
   reply: 'success',
   changesPeers: false,
+  isByPreflight: true,
   preflight: (_model, { stream, sequence }) => ({ kind: 'message', stream, sequence }),
   plan: (model, command, context) => {
     const preflight = context.preflight ?? noPreflightResult;
@@ -91,11 +94,6 @@ export const messageDelete: Action<MessageDelete> = {
       : { kind: 'open', reason: 'timeout' };
   },
 };
-
-/** Whether the purge removes every message on every subject. */
-function isFullPurge({ filter, upToSequence, keep }: PurgeCommand): boolean {
-  return filter === null && upToSequence === null && keep === null;
-}
 
 function contentIn(preflight: PreflightResult | undefined): StreamContent | null {
   return preflight?.kind === 'streamContent' ? preflight.content : null;
@@ -127,6 +125,8 @@ function purgeRefusal(
   if (content === null) return context.preflight?.kind === 'streamGone' ? 'notReported' : 'configUnread';
   if (content.sealed) return 'sealed';
   if (content.denyPurge) return 'purgeDenied';
+  if (context.seen && streamSince(context.seen, content.identity ?? context.seen) === 'replaced')
+    return 'streamReplaced';
   if (upToSequence !== null && compare(upToSequence, add(content.lastSeq, 1)) > 0) return 'sequenceBeyond';
   return purgeRemoval(command, context.preflight) === undefined ? 'unchanged' : null;
 }

@@ -4,7 +4,7 @@ import { modelOf } from '#testing/replay.ts';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
-import { changesPeers, isPlanStillValid, planCommand, preflightOf, verdictOf } from './actions.ts';
+import { changesPeers, departureFrom, planCommand, preflightOf, verdictOf } from './actions.ts';
 
 const command = {
   kind: 'streamDelete',
@@ -65,8 +65,8 @@ describe('deleting a stream', () => {
     const later = (change: Parameters<typeof cluster.changeStream>[1]) =>
       planCommand(modelOf(cluster.changeStream('S', change).poll(0), 200), command, context);
     expect(later({ leader: 'n2' }).basis.leader).toBe('n2');
-    expect(isPlanStillValid(plan(), later({ leader: 'n2' }))).toBe(true);
-    expect(isPlanStillValid(plan(), later({ created: at(100) }))).toBe(false);
+    expect(departureFrom(plan(), later({ leader: 'n2' }))).toBeNull();
+    expect(departureFrom(plan(), later({ created: at(100) }))).toBe('planChanged');
   });
 
   it('is verified only when the account reports that the stream does not exist', () => {

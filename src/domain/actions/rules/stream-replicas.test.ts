@@ -6,7 +6,7 @@ import { accountId, domainName, serverName, streamKey, streamName } from '#domai
 import type { Observation } from '#domain/replies/observation.ts';
 import { defaultMaxAge, type PermitContext } from '#domain/actions/commands/action.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
-import { changesPeers, isPlanStillValid, planCommand, verdictOf } from './actions.ts';
+import { changesPeers, departureFrom, planCommand, verdictOf } from './actions.ts';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const remove = (name: string) => ({ kind: 'streamPeerRemove', stream, server: serverName(name) }) as const;
@@ -220,7 +220,7 @@ describe('canceling a replica change', () => {
   it('is still sent if a leader has come or gone since the plan, but not if the peers have changed', () => {
     const leaderless = headless({ n4: 0 });
     const confirmed = plan(leaderless.poll(0), cancel);
-    const isValidFor = (later: TestCluster) => isPlanStillValid(confirmed, plan(later.poll(0), cancel));
+    const isValidFor = (later: TestCluster) => departureFrom(confirmed, plan(later.poll(0), cancel)) === null;
     for (const leader of ['n1', 'n4']) expect(isValidFor(leaderless.changeStream('S', { leader }))).toBe(true);
     expect(isValidFor(leaderless.changeStream('S', { on: ['n1', 'n5'] }))).toBe(false);
   });

@@ -1,3 +1,4 @@
+import { processSince } from '#domain/cluster/model/identity.ts';
 import { isRecord } from '#lib/is-record.ts';
 import { add, approximate, compare, subtract } from '#domain/base/count.ts';
 import type { Removal } from '#domain/base/removal.ts';
@@ -94,8 +95,7 @@ function isAnyRecentlyStarted(
       server.domain === domain &&
       server.jetstream !== false &&
       hasFault(server.version, 'restoreOrphans') &&
-      server.upSince !== null &&
-      now - server.upSince < orphanCheckDelay,
+      processSince(server, now - orphanCheckDelay) === 'replaced',
   );
 }
 

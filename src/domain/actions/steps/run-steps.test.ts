@@ -174,16 +174,16 @@ describe('a run of confirmed plans', () => {
   });
 });
 
-it('a step that has come to remove messages is run only if its confirmed plan removed some', async () => {
+it('a step is run with the removal that was confirmed, and not with that of its new plan', async () => {
   const removes = { atLeast: 3, atMost: 3 };
-  const fresh = { ...planOf(n1), removes };
-  const states: SequenceStepState[] = [];
+  const fresh = { ...planOf(n1), removes: { atLeast: 5, atMost: 5 } };
+  const run: Plan[] = [];
   const port: SequencePort = {
     plan: () => Promise.resolve(ok(fresh)),
-    run: () => Promise.resolve(ok(verified)),
+    run: (plan) => (run.push(plan), Promise.resolve(ok(verified))),
     pause: () => Promise.resolve(),
     alarm: () => null,
   };
-  await runSteps([fresh, planOf(n1)], port, (index, state) => void (states[index] = state));
-  expect(states).toMatchObject([{ kind: 'verified' }, stop({ kind: 'refused', reason: 'removesMessages' })]);
+  await runSteps([{ ...planOf(n1), removes }, planOf(n1)], port, () => undefined);
+  expect(run.map((plan) => plan.removes)).toEqual([removes, undefined]);
 });

@@ -1,6 +1,5 @@
 import type { Result } from '#lib/result.ts';
 import type { ServerName } from '#domain/base/ids.ts';
-import { removesUnconfirmed } from '#domain/base/removal.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
@@ -64,6 +63,7 @@ const ownReasons: readonly string[] = [
   'preferredUnfit',
   'successorDamaged',
   'notReported',
+  'heldByRun',
 ] satisfies RefusalReason[];
 
 /**
@@ -117,9 +117,10 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   if (permit.kind === 'refused') return stopped({ kind: 'refused', reason: permit.reason });
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
     return stopped({ kind: 'refused', reason: 'planChanged' });
-  if (removesUnconfirmed('basis' in step ? step : {}, planned.value))
-    return stopped({ kind: 'refused', reason: 'removesMessages' });
-  const ran = await port.run(planned.value);
+  // Only what the person has confirmed may be removed, whatever the new plan counts.
+  const { removes: _removes, seen: _seen, ...plan } = planned.value;
+  const { removes, seen }: Partial<ConfirmedPlan> = step;
+  const ran = await port.run({ ...plan, ...(removes && { removes }), ...(seen && { seen }) });
   return ran.ok ? stepStateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
 }
 

@@ -1,4 +1,5 @@
 import type { ServerName } from '#domain/base/ids.ts';
+import { processSince } from '#domain/cluster/model/identity.ts';
 import { thresholdFor } from '#domain/session/installation/thresholds.ts';
 import { quorumOf } from '#domain/cluster/raft/quorum.ts';
 import type { RuleSources } from './rule-input.ts';
@@ -7,8 +8,9 @@ import type { RuleSources } from './rule-input.ts';
 export function restartedServers({ model, thresholds }: Pick<RuleSources, 'model' | 'thresholds'>): Set<ServerName> {
   const grace = thresholdFor(thresholds, 'restart-grace');
   const restarted = new Set<ServerName>();
-  for (const { name, presence, upSince } of model.servers.values())
-    if (presence.kind === 'answering' && upSince !== null && model.now - upSince < grace) restarted.add(name);
+  for (const server of model.servers.values())
+    if (server.presence.kind === 'answering' && processSince(server, model.now - grace) === 'replaced')
+      restarted.add(server.name);
   return restarted;
 }
 

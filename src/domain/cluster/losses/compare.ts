@@ -1,13 +1,9 @@
 import { approximate, compare, subtract } from '#domain/base/count.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { hasOldMessages, reusesSequences } from '#domain/cluster/model/identity.ts';
 import type { StreamState } from '#domain/replies/jsz.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import type { HeldStream, Loss } from './loss.ts';
-
-/*
- * Sequences alone prove nothing, because publishers soon fill an emptied stream again. The times of its first and last
- * message tell old messages from new ones, and a backup keeps them.
- */
 
 export type StreamWithState = StreamModel & { readonly state: StreamState };
 
@@ -80,16 +76,6 @@ export function isCutShort(old: StreamState, state: StreamState): boolean {
   return hasOldMessages(old, state) && (compare(state.lastSeq, old.lastSeq) < 0 || reusesSequences(old, state));
 }
 
-/** Whether an old sequence has a message that is newer than all the old ones. */
-export function reusesSequences({ lastSeq, firstTime, lastTime, messages }: StreamState, state: StreamState): boolean {
-  // Once the last message is erased, 2.9 may report 1970 as its time.
-  if (lastTime === null || lastTime < (firstTime ?? 0) || messages === 0 || state.messages === 0) return false;
-  return (
-    (compare(state.firstSeq, lastSeq) <= 0 && (state.firstTime ?? 0) > lastTime) ||
-    (compare(state.lastSeq, lastSeq) <= 0 && (state.lastTime ?? 0) > lastTime)
-  );
-}
-
 /** The number of messages that were stored in the stream and are no longer in it. */
 export function removedFrom({ lastSeq, messages }: StreamState): number {
   return approximate(subtract(lastSeq, messages));
@@ -106,10 +92,6 @@ function isCreatedSince(held: HeldStream, { created, clockShift }: StreamWithSta
 
 function removedSince(old: StreamState, state: StreamState): number {
   return removedFrom(state) - removedFrom(old);
-}
-
-function hasOldMessages(old: StreamState, { messages, firstTime }: StreamState): boolean {
-  return messages !== 0 && firstTime !== null && firstTime <= Math.max(old.firstTime ?? 0, old.lastTime ?? 0);
 }
 
 function endsAsBefore(old: StreamState, state: StreamState): boolean {

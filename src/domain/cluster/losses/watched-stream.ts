@@ -1,15 +1,8 @@
 import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import {
-  damageOf,
-  isCutShort,
-  messagesLost,
-  removedFrom,
-  reusesSequences,
-  type Damage,
-  type StreamWithState,
-} from './compare.ts';
+import { reusesSequences } from '#domain/cluster/model/identity.ts';
+import { damageOf, isCutShort, messagesLost, removedFrom, type Damage, type StreamWithState } from './compare.ts';
 import type { HeldStream, Loss } from './loss.ts';
 import { restartedHolders, type ReportingProcess } from './restarts.ts';
 

@@ -3,6 +3,7 @@ import type { ServerMs } from '#domain/base/time.ts';
 
 /** The totals of a stream that tell what a change would remove. Times are by one server's clock. */
 export interface StoredData {
+  readonly created?: ServerMs | null;
   readonly messages: Count;
   readonly bytes: Count;
   readonly firstSeq: Count;

@@ -1,8 +1,6 @@
 import type { Commands } from '#commands/create-commands.ts';
 import type { CommandDeps } from '#commands/deps.ts';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
-import type { StreamKey } from '#domain/base/ids.ts';
-import { isOver } from '#domain/handovers/course.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { levelOf } from '#domain/session/access/levels.ts';
 import { err, ok, type Result } from '#lib/result.ts';
@@ -14,7 +12,6 @@ import { actorOf } from '#engine/modules/audit/audit.ts';
 import { AuditModule } from '#engine/modules/audit/module.ts';
 import { isLossRequested } from '#engine/modules/diagnosis/explaining-requests.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
-import { HandoversModule } from '#engine/modules/handovers/module.ts';
 import { LeadershipsModule } from '#engine/modules/leaderships/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { StreamingModule } from '#engine/modules/streaming/module.ts';
@@ -28,7 +25,7 @@ export class ActionsModule implements EngineModule {
   readonly #exclusively: CommandDeps['exclusively'];
   /** `null` without the service, and for a user that cannot add connections. */
   readonly #remembered: RememberedAccounts | null;
-  #isStopped = false;
+  readonly #stopped = new AbortController();
 
   constructor(private readonly context: ModuleContext) {
     this.#exclusively = exclusiveRunner(
@@ -45,7 +42,14 @@ export class ActionsModule implements EngineModule {
   readonly operations: Partial<OpHandlers> = {
     planCommand: (command, { page }) =>
       this.use(async (commands) => ok(await commands.plan(command, page.service?.tenant))),
-    runCommand: (plan, call) => this.run(plan, call, call.page.service ?? {}),
+    runCommand: (plan, call) =>
+      this.use((commands) =>
+        commands.once(call.page, plan, async () => {
+          const ran = await this.run(plan, call, call.page.service ?? {});
+          await commands.refresh(plan.command);
+          return ran;
+        }),
+      ),
     accountQuery: (request, { signal, page }) =>
       this.use(async ({ accountQuery }) => ok(await accountQuery(request, signal, page))),
     connectAccount: (signIn, { signal }) =>
@@ -100,7 +104,7 @@ export class ActionsModule implements EngineModule {
   /** Also for a read-only user, who can close an incident and has that recorded. */
   async load(): Promise<Commands | null> {
     const create = await this.context.engine.commands?.();
-    return !create || this.#isStopped ? null : (this.loaded ??= create(this.commandDeps()));
+    return !create || this.#stopped.signal.aborted ? null : (this.loaded ??= create(this.commandDeps()));
   }
 
   commandDeps(): CommandDeps {
@@ -109,6 +113,7 @@ export class ActionsModule implements EngineModule {
     return {
       transport,
       clock,
+      signal: this.#stopped.signal,
       tenant: tenancy?.account.id,
       level: levelOf(identity()),
       exclusively: this.#exclusively,
@@ -147,7 +152,7 @@ export class ActionsModule implements EngineModule {
         isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
       },
       failures: () => modules.get(ActivityModule).failures,
-      isConverting: (stream) => this.#isConverting(stream),
+      runOn: (stream) => modules.get(RunsModule).holderOf(stream)?.task.kind,
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
@@ -160,17 +165,8 @@ export class ActionsModule implements EngineModule {
     };
   }
 
-  #isConverting(stream: StreamKey): boolean {
-    const { modules, model } = this.context;
-    const handovers = modules.get(HandoversModule).topics.handovers?.(model(), {})?.values() ?? [];
-    return [...handovers]
-      .filter((handover) => handover.kind === 'convert' && !isOver(handover))
-      .flatMap(({ legs }) => legs.flatMap(({ from, to }) => [from, to]))
-      .some((end) => end.cluster === null && end.stream === stream);
-  }
-
   stop(): void {
-    this.#isStopped = true;
+    this.#stopped.abort();
     this.#remembered?.stop();
     this.loaded?.stop();
   }

@@ -44,15 +44,15 @@ export class StopDecisions {
     const before = this.#latest.get(server.name);
     if (before?.model === model) return before.decision;
     const cluster = evacuationClusterOf(model);
-    const marks = advanceMarks(
-      before?.marks ?? new Map(),
-      cluster.streams.filter((stream) => peersOf(stream).includes(server.name)),
-    );
+    const here = cluster.streams.filter((stream) => peersOf(stream).includes(server.name));
+    const marks = advanceMarks(before?.marks ?? new Map(), here);
     const { modules, collector, identity } = this.context;
     const diagnosis = modules.get(DiagnosisModule);
     const { grant } = this.grants;
     const areRoutesDenied = collector.areLinksDenied;
     const areRoutesRead = areRoutesDenied || areRoutesCurrent(model);
+    const runs = modules.get(RunsModule);
+    const holders = new Set(here.map(({ key }) => runs.holderOf(key)?.id));
     const facts: StopFacts = {
       cluster,
       consumers: [...model.consumers.values()],
@@ -66,7 +66,7 @@ export class StopDecisions {
       grant: grant ?? null,
       isReached: reachableAmong(cluster.accounts),
       hasSystemUser: levelOf(identity()) === 'system',
-      ...runsAround([...modules.get(RunsModule).rows.values()], server, model.now),
+      ...runsAround([...runs.rows.values()], holders, server, model.now),
     };
     const decision = keepIdentity(before?.decision, decideStop(facts, server));
     this.#latest.set(server.name, { model, marks, decision });
@@ -74,15 +74,17 @@ export class StopDecisions {
   }
 }
 
+/** `holders`: the ids of the runs that have one of the server's streams to themselves. */
 function runsAround(
   runs: readonly Run[],
+  holders: ReadonlySet<string | undefined>,
   server: ServerModel,
   now: LocalMs,
 ): Pick<StopFacts, 'otherRun' | 'leaderRun' | 'leavingSince'> {
   const own = runs.filter(({ task }) => isSameTask(task, { kind: 'leaders', server: server.name }));
   const active = runs.filter((run) => phaseOfRun(run) === 'active');
   return {
-    otherRun: active.find((run) => !own.includes(run) && changesGroups(run))?.progress ?? null,
+    otherRun: active.find((run) => !own.includes(run) && (changesGroups(run) || holders.has(run.id)))?.progress ?? null,
     leaderRun: active.find((run) => own.includes(run))?.progress ?? null,
     leavingSince: firstOfSeries(own, server, now),
   };

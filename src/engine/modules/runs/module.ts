@@ -1,5 +1,5 @@
 import { keepMapIdentity } from '#domain/base/equality.ts';
-import type { AccountId } from '#domain/base/ids.ts';
+import type { AccountId, StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import {
@@ -61,6 +61,12 @@ export class RunsModule implements EngineModule {
   /** The unfinished run of this task. */
   find(task: RunTask): Run | undefined {
     return [...this.rows.values()].find((run) => phaseOfRun(run) !== 'over' && isSameTask(run.task, task));
+  }
+
+  /** The run that has this stream to itself. */
+  holderOf(stream: StreamKey): Run | undefined {
+    const found = [...this.#entries].find(([, entry]) => heldBy(entry).includes(stream));
+    return found && rowOf(...found);
   }
 
   stepsOf(id: string): readonly RunStep[] {
@@ -125,6 +131,10 @@ export class RunsModule implements EngineModule {
         shown().has(run) ? new Map(this.stepsOf(run).map((step, index) => [String(index), step])) : noRows,
     };
   }
+}
+
+function heldBy({ driver, closedAs }: Entry): readonly StreamKey[] {
+  return closedAs === undefined ? (driver.holds?.() ?? []) : [];
 }
 
 function rowOf(id: string, { head, driver, closedAs }: Entry): Run {

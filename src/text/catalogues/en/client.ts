@@ -47,6 +47,8 @@ export default {
       'This subject covers clients’ inboxes, where a watch can take a consumer’s messages. Watch a narrower one, such as orders.>',
     foreignSubject: 'This subject matches none of the stream’s subjects. Use one that does.',
     mirror: 'Nothing was sent: this bucket is a mirror. Make the change in its origin.',
+    heldByRun: 'Nothing was sent: a run is working on this stream. Wait until it is over, or cancel it.',
+    streamReplaced: 'Nothing was sent: the stream has been created again meanwhile. Look at it, and start again.',
     objectChanged: 'Nothing was sent: another client has changed this object meanwhile. Look at it, and start again.',
     replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
     acksOutstanding:

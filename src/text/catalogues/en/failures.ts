@@ -206,7 +206,7 @@ export default {
   trouble: {
     planChanged: 'The messages, or who would get them, have changed since the plan was made. Check the new plan.',
     notSaved: 'The service cannot use its state folder right now. It sends nothing that it could not note there first.',
-    taken: 'Another run is sending messages of the same stream, or this run has been resumed already. See Runs.',
+    taken: 'Another run is working on the same stream, or this run has been resumed already. See Runs.',
     tooManyMessages:
       'The range holds more than {{limit}} messages, which is all that can be replayed now. Choose a smaller range.',
     consumersUnknown:

@@ -119,7 +119,7 @@ export default {
     originClosed: '{{from}} is closed to publishers.',
   },
   obstacles: {
-    busy: 'Another conversion or failover of this stream is unfinished. See Runs.',
+    busy: 'Another run on this stream is unfinished. See Runs.',
     noChange: 'Choose another name, account, storage or retention.',
     editable: 'This change needs no conversion. Make it with Edit or Scale.',
     badName:

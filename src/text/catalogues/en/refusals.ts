@@ -118,8 +118,9 @@ export default {
     'The consumers could not be read, and the servers may take this removal for an ack of their earlier messages. Try again when all consumers respond.',
   upstreamAtRisk:
     'A server may run nats-server 2.11 or 2.12, where a new mirror or source can empty a replica of an upstream with Interest retention. Give the upstream Limits retention first, or upgrade all servers to 2.14.',
-  converting:
-    'This stream is part of a conversion, which would not carry this change over. Until the conversion is finished, undone or given up, you can only raise the stream’s limits.',
-  removesMessages: 'The change would now delete messages, which your review did not show. Review the action again.',
+  heldByRun: 'A run is working on this stream. Until it is over or cancelled, you can only raise the stream’s limits.',
+  streamReplaced:
+    'The stream has been created again, or has started again, since your review. Review the action again.',
+  removesMessages: 'The change would now delete more messages than your review showed. Review the action again.',
   planChanged: 'The leader, peers, consumers or configuration changed during your review. Review the action again.',
 } as const;

@@ -6,6 +6,7 @@ export default {
   atMost_other: 'Can permanently delete up to {{count}} messages.',
   between: 'Permanently deletes between {{atLeast}} and {{atMost}} messages.',
   uncounted: 'Can permanently delete an unknown number of messages.',
+  rising: 'The count is rising, and may be higher when you confirm.',
   why: {
     streamUpdate: 'The new settings also apply to the messages that are already stored.',
     streamRestore:

@@ -39,6 +39,8 @@ export default {
     coversInboxes: '此主题涵盖客户端的收件箱，监听可能因此取走消费者的消息。请监听范围更小的主题，例如 orders.>',
     foreignSubject: '该主题与此流的主题均不匹配。请改用匹配的主题。',
     mirror: '未发送任何内容：此存储桶是镜像。请在它的源头存储桶中进行更改。',
+    heldByRun: '未发送任何内容：有任务正在处理此流。请等待其结束，或将其取消。',
+    streamReplaced: '未发送任何内容：此流已在此期间被重新创建。请先查看，再重新操作。',
     objectChanged: '未发送任何内容：其他客户端已在此期间更改了该对象。请先查看，再重新操作。',
     replacementUnconfirmed: '未发送任何内容：已存在同名对象，且尚未确认替换。',
     acksOutstanding:

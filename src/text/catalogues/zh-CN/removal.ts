@@ -3,6 +3,7 @@ export default {
   atMost_other: '可能永久删除最多 {{count}} 条消息。',
   between: '永久删除 {{atLeast}} 至 {{atMost}} 条消息。',
   uncounted: '可能永久删除消息，数量未知。',
+  rising: '该数量正在增加，确认时可能更多。',
   why: {
     streamUpdate: '新设置同样适用于已存储的消息。',
     streamRestore: '这些消息已超过该流的 max_age，恢复后会立即被服务器移除。备份文件中仍保留这些消息。',

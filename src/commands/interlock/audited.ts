@@ -5,17 +5,14 @@ import { auditSubject } from '#domain/session/installation/audit-target.ts';
 import { withTimeout } from '#lib/waiting.ts';
 import { isToken } from '#transport/subject.ts';
 import { pubAckReply } from '#wire/ops/pub-ack.ts';
-import type { PipelineDeps } from './deps.ts';
-import { planNow } from './run.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
+import { planNow } from '#commands/plan.ts';
 
 /** A stream leader acknowledges within about 10 ms, or up to a second after an election (ms). */
 const ackDeadline = 3000;
 
 /** How long the service may take to identify the cluster and write an entry (ms). A browser goes on sooner. */
 const keepDeadline = 5000;
-
-/** `sending`: takes the plan whose request goes out, which is made anew just before. */
-type RunPlan = (sending: (sent: Plan) => void) => Promise<Outcome>;
 
 /** The same pipeline, with an audit log that names this person for everything that is sent through it. */
 export function actingFor<Deps extends PipelineDeps>(deps: Deps, person: string | undefined): Deps {
@@ -27,7 +24,12 @@ export function actingFor<Deps extends PipelineDeps>(deps: Deps, person: string 
  * Runs a plan with an audit entry before and after: locally, and in the audit stream if one is configured. The plan
  * must be the engine's own, never one that a page has returned.
  */
-export async function runAudited(deps: PipelineDeps, plan: Plan, run: RunPlan): Promise<Outcome> {
+export async function runAudited<Deps extends PipelineDeps>(
+  deps: Deps,
+  plan: Plan,
+  run: (deps: Deps) => Promise<Outcome>,
+  onAdmitted?: (plan: Plan) => void,
+): Promise<Outcome> {
   const { audit, clock } = deps;
   const policy = audit.target?.policy ?? 'off';
   const entry = auditEntry(newId(clock.now()), clock.now(), audit.actor(), plan);
@@ -52,7 +54,11 @@ export async function runAudited(deps: PipelineDeps, plan: Plan, run: RunPlan): 
     return outcome;
   }
   let sent = entry;
-  const outcome = await run((fresh) => (sent = auditEntry(entry.id, entry.at, entry.actor, fresh)));
+  const record = (fresh: Plan) => {
+    sent = auditEntry(entry.id, entry.at, entry.actor, fresh);
+    onAdmitted?.(fresh);
+  };
+  const outcome = await run({ ...deps, audited: { onAdmitted: record } });
   const after = (await planNow(deps, plan.command)).basis;
   const ended: AuditEntry = { ...kept, ...sent, end: { at: clock.now(), outcome, after } };
   await keep(deps, ended);
@@ -71,7 +77,7 @@ export async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<bo
   const { audit, senders } = deps;
   const subject = audit.target === null ? [] : auditSubject(audit.target, entry.actor.person ?? entry.actor.user);
   if (subject.length === 0 || !subject.every(isToken)) return false;
-  const answer = await senders.change({ subject, body: auditRecord(entry, audit.cluster()) }, ackDeadline);
+  const answer = await senders.sendChange({ subject, body: auditRecord(entry, audit.cluster()) }, ackDeadline);
   return answer.ok && pubAckReply.read(answer.value.payload).ok;
 }
 
