@@ -1,5 +1,6 @@
 import { isByPreflight } from '#domain/actions/rules/actions.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
+import type { Run } from '#domain/runs/run.ts';
 import type { AccountQueryRequest } from '#contract/contract.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type {
@@ -72,8 +73,12 @@ export function createCommands(given: CommandDeps) {
     openFailureDesk: (host: FailureHost) => new FailureDesk({ deps: whole, actions, pipelineFor }, host),
     checkStep: (plan: Plan) => withStepChecks(whole, plan),
     once,
+    resumePeerChange: (run: Run, stream: StreamKey) =>
+      peerChanges.resume(actingFor(whole, run.person ?? undefined), run, stream),
     /** Shows the effect of an action that has not read its account, without waiting for the next poll. */
-    refresh: async (command: Command) => void (isByPreflight(command) && (await whole.read(rereadScopeOf(command)))),
+    refresh: async (command: Command) => {
+      if (isByPreflight(command)) await whole.read(rereadScopeOf(command));
+    },
     finishStep: (
       plan: Plan,
       outcome: Outcome,
@@ -89,7 +94,7 @@ export function createCommands(given: CommandDeps) {
     runOperation: (call: Omit<OperationCall<unknown, OpError>, 'refuse'>) =>
       runOperation(pipelineFor(call.page), { ...call, refuse: (reason): OpError => ({ code: 'refused', reason }) }),
     stop: () => {
-      for (const part of [evacuation, mover, peerChanges, catchUp, senders]) part.stop();
+      for (const part of [evacuation, mover, catchUp, senders]) part.stop();
     },
   };
 }

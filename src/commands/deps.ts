@@ -41,7 +41,9 @@ export interface CommandDeps {
   /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
   /** Shows long-running work to all who may see its subject. */
-  readonly listRun?: (head: RunHead, driver: RunDriver) => void;
+  readonly listRun?: (head: RunHead, driver: RunDriver, id?: string) => void;
+  /** Resolves once the listed runs would outlast a crash, as far as the disk takes them. */
+  readonly saveRuns?: () => Promise<void>;
   /** Of a meta group. In the service, it includes earlier runs. */
   readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
   readonly losses: {

@@ -13,7 +13,7 @@ export async function runWithLockHeld(
   isCancelled: () => boolean = () => false,
 ): Promise<Outcome> {
   // An earlier move of its own may still be followed.
-  const runOn = (stream: StreamKey) => (given.peerChanges.holds(stream) ? undefined : given.runOn?.(stream));
+  const runOn = (stream: StreamKey) => (given.runOn?.(stream) === 'peerChange' ? undefined : given.runOn?.(stream));
   const deps: RunDeps = { ...given, runOn, exclusively: (run) => run() };
   const plan = asStepOfRun(await planUnattended(deps, command));
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };

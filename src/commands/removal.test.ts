@@ -78,8 +78,8 @@ const perSubject: Command = {
 };
 
 /** One consumer has the ack policy `all`, and awaits the acks of the messages 3 to 7. */
-async function withOutstandingAcks(version: string) {
-  const session = await commandSession(createCommands);
+async function withOutstandingAcks(version: string, create = createCommands) {
+  const session = await commandSession(create);
   session.cluster.version = version;
   await session.clock.advance(60_000);
   session.stream.consumers = ['ALL', 'EXPLICIT', 'DONE'];
@@ -115,12 +115,17 @@ it('a message is not deleted on such a version while the consumers cannot be rea
   expect((await plan(deletion)).permit).toEqual(refused('acksUnread'));
 });
 
+const bucket = streamKey(domainName(''), accountId('APP'), streamName('KV_b'));
+
 it.each<AccountQueryRequest>([
-  { name: 'keyWrite', args: { stream, key: 'k', write: { kind: 'delete', revision: null } } },
-  { name: 'keyWrite', args: { stream, key: 'k', write: { kind: 'purge', revision: null } } },
+  { name: 'keyWrite', args: { stream: bucket, key: 'k', write: { kind: 'delete', revision: null } } },
+  { name: 'keyWrite', args: { stream: bucket, key: 'k', write: { kind: 'purge', revision: null } } },
   { name: 'rollupPlan', args: { stream, subject: 'S.x', headers: [['Nats-Rollup', 'sub']] } },
 ])('removing a key or rolling up a subject is refused for the same fault (%#)', async (request) => {
-  const { commands, clock } = await withOutstandingAcks('2.15.3');
+  const session = await withOutstandingAcks('2.15.3', (deps) => createCommands({ ...deps, tenant: accountId('APP') }));
+  const { commands, clock, cluster } = session;
+  const { consumers, consumerStates } = session.stream;
+  Object.assign(addStream(cluster, 'APP', 'KV_b', ['n1']), { consumers, consumerStates });
   const { signal } = new AbortController();
   const asked = commands.accountQuery(request, signal, { closed: signal, service: null });
   await clock.advance(1000);

@@ -1,6 +1,6 @@
 import { ResendDialog } from './failures/resend-dialog.tsx';
 import { compareStreams } from '#domain/cluster/model/stream-order.ts';
-import { isBulk, isHandover, isStepDone, phaseOfRun, type Run } from '#domain/runs/run.ts';
+import { isBulk, isHandover, isStepDone, phaseOfRun, type Run, type RunStep } from '#domain/runs/run.ts';
 import { useStreams } from '#state/cluster/use-streams.ts';
 import { useRows } from '#state/engine/use-topic.ts';
 import { BulkDialog } from './bulk/bulk-dialog.tsx';
@@ -23,8 +23,13 @@ export function ResumeRun({ run, onClose }: { readonly run: Run; readonly onClos
   if (task.kind === 'leaders') return <LeadersDialog away={task.server} onClose={onClose} />;
   if (task.kind === 'spread') return <SpreadDialog onClose={onClose} />;
   if (!isBulk(task) || !steps.loaded || !streams.loaded) return null;
+  // A purge that may have been made is left out, because a second one would take the messages that have come since.
+  const mayBePurged = (state: RunStep['state']) =>
+    task.kind === 'streamPurge' && state.kind === 'stopped' && state.why.kind === 'interrupted';
   const left = new Set(
-    steps.rows.map(({ command, state }) => !isStepDone(state) && 'stream' in command && command.stream),
+    steps.rows.map(
+      ({ command, state }) => !isStepDone(state) && !mayBePurged(state) && 'stream' in command && command.stream,
+    ),
   );
   const chosen = streams.rows.filter(({ key }) => left.has(key)).sort(compareStreams);
   return <BulkDialog initial={task} streams={chosen} resumes={id} onClose={onClose} />;

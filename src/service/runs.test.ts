@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { maxActiveRuns } from '#engine/modules/runs/module.ts';
 import { createCommands } from '#commands/create-commands.ts';
 import type { OpName } from '#contract/contract.ts';
 import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
@@ -8,7 +9,6 @@ import type { Run, RunControl } from '#domain/runs/run.ts';
 import type { CommandFactory } from '#engine/deps.ts';
 import { sessionDispatch } from '#engine/dispatch.ts';
 import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
-import { maxActiveRuns } from '#engine/modules/steps/module.ts';
 import type { PatchMessage } from '#engine/protocol.ts';
 import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
 import { tenantOf } from '#engine/tenant/tenants.ts';
@@ -55,6 +55,10 @@ async function service(disk = { folder: temporaryFolder(), clusters: memoryKnown
   const advance = async (ms: number) => {
     await clock.advance(ms);
     await history.settled();
+    // A run goes on once it is saved.
+    await clock.advance(0);
+    await history.settled();
+    await clock.advance(0);
   };
   signIn();
   for (let second = 0; second < 5; second += 1) await advance(1000);

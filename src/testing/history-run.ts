@@ -36,7 +36,7 @@ export function historyRun(folder: string, start: number, cluster = 'prod') {
     findings: new FindingLog(),
     lag: new LagModule(),
     trends: new Modules([], { engine: {} } as ModuleContext).get(TrendsModule),
-    runs: new RunsModule({ onChange: () => undefined }),
+    runs: new RunsModule({ onChange: () => undefined } as ModuleContext),
     maintenance: { cancel: () => Promise.resolve() },
     evacuation: {
       earlier: null as EvacuationRun | null,

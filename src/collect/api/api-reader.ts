@@ -2,7 +2,7 @@ import type { Clock } from '#domain/base/clock.ts';
 import { serverName, type ServerName, type StreamName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isToken } from '#domain/base/token.ts';
-import { clientOver, JetStreamClient, undecoded } from '#collect/jetstream/client.ts';
+import { clientOver, undecoded, type JetStreamClient } from '#collect/jetstream/client.ts';
 import { refusalOf } from '#collect/jetstream/errors.ts';
 import { err } from '#lib/result.ts';
 import { withTimeout } from '#lib/waiting.ts';

@@ -1,5 +1,5 @@
 import type { StreamName } from '#domain/base/ids.ts';
-import { JetStreamClient, type Queried } from '#collect/jetstream/client.ts';
+import type { JetStreamClient, Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
 import { listHead } from '#wire/listed.ts';
 

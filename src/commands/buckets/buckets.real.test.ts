@@ -103,7 +103,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     const credentials = { kind: 'password', user, password } as const;
     const login = { account: accountId('APP'), urls: [], credentials, inboxPrefix: null };
     expect(await senders.connect(login, new AbortController().signal)).toMatchObject({ ok: true });
-    return { deps, senders };
+    return { deps: { ...deps, audited: {} }, senders };
   }
 
   async function stateAt(server: string, name: string): Promise<string> {

@@ -1,3 +1,4 @@
+import { Runner, type RunKind, type StepOutcome } from '#domain/runs/runner.ts';
 import { isRefusal } from '#collect/jetstream/errors.ts';
 import { failed, stopped } from '#contract/audit-rule.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
@@ -5,8 +6,6 @@ import type { DurationMs } from '#domain/base/time.ts';
 import { placeOfContents } from '#domain/failures/keep-stream.ts';
 import { maxDirectRate, type ResendTrouble } from '#domain/failures/resend.ts';
 import { isDueForRemoval, isSent, isUnsent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
-import type { RunStatus } from '#domain/runs/run.ts';
-import { phaseOfRun, type RunDriver, type RunState } from '#domain/runs/run.ts';
 import { ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
 import { readBatch, type ContentAsker } from '#commands/account/content-access.ts';
@@ -41,26 +40,26 @@ export interface ResendSetup extends PlanContext, RunOrder {
 }
 
 /** Sends messages again, one batch after another, at the chosen pace. */
-export class ResendRun implements RunDriver {
+export class ResendRun {
+  readonly runner: Runner;
   /** What has stopped it. */
   trouble: ResendTrouble | null = null;
-  #state: RunState = 'running';
   #next = 0;
-  readonly #interrupt = new AbortController();
   readonly #tallies = new Map<StreamKey, { sent: number; removed: number }>();
 
-  constructor(private readonly setup: ResendSetup) {}
-
-  status(): RunStatus {
-    const { doneBefore, items } = this.setup;
-    return { state: this.#state, progress: { done: doneBefore + this.#next, of: doneBefore + items.length } };
+  constructor(private readonly setup: ResendSetup) {
+    const { deps, signal, doneBefore, items, task } = setup;
+    const kind: RunKind = {
+      step: () => this.#run(),
+      progress: () => ({ done: doneBefore + this.#next, of: doneBefore + items.length }),
+      holds: () => task.streams,
+      canPause: true,
+    };
+    this.runner = new Runner(kind, { clock: deps.clock, signal });
   }
 
-  readonly holds = () => (phaseOfRun({ state: this.#state }) === 'active' ? this.setup.task.streams : []);
-  readonly pause = () => this.#halt('pausing');
-  readonly cancel = () => this.#halt('cancelling');
-
-  async run(): Promise<void> {
+  /** Its batches save themselves, in the journal. */
+  async #run(): Promise<StepOutcome> {
     const { host, items, entries, signal } = this.setup;
     this.trouble = await this.#sendAll().catch((error: unknown) => {
       host.onError(error);
@@ -71,9 +70,6 @@ export class ResendRun implements RunDriver {
         host.ledger.change(message, { attempt: { ...message.attempt, outcome: 'inDoubt' } });
     if (!signal.aborted) await this.#save();
 
-    const ends: Partial<Record<RunState, RunState>> = { pausing: 'paused', cancelling: 'cancelled' };
-    const isDone = this.#next === items.length;
-    this.#state = isDone ? 'done' : signal.aborted ? 'interrupted' : (ends[this.#state] ?? 'stopped');
     const unfinished = new Set(items.slice(this.#next).map(({ message }) => message.stream));
     const outcome = this.trouble === null ? stopped : failed(this.trouble.kind);
     for (const [stream, entry] of entries) {
@@ -83,11 +79,8 @@ export class ResendRun implements RunDriver {
         ...(unfinished.has(stream) && { outcome }),
       });
     }
-  }
-
-  #halt(state: RunState): void {
-    if (phaseOfRun({ state: this.#state }) === 'active') this.#state = state;
-    this.#interrupt.abort();
+    if (this.#next === items.length) return 'done';
+    return this.runner.state === 'running' ? 'stopped' : 'more';
   }
 
   async #sendAll(): Promise<ResendTrouble | null> {
@@ -105,13 +98,13 @@ export class ResendRun implements RunDriver {
   }
 
   async #sendBatches(context: BatchContext): Promise<ResendTrouble | null> {
-    const { deps, items, asker, signal, task } = this.setup;
+    const { deps, items, asker, task } = this.setup;
     const { clock } = deps;
     const { destinations } = context;
     const rate = Math.min(task.rate ?? Infinity, task.isDirect ? maxDirectRate : Infinity);
     let progressAt = clock.now();
 
-    while (this.#state === 'running' && !signal.aborted) {
+    while (this.runner.state === 'running') {
       const startedAt = clock.now();
       const batch = this.#nextBatch(rate);
       const stream = batch[0]?.stream;
@@ -126,7 +119,7 @@ export class ResendRun implements RunDriver {
       if (trouble !== null && (isLasting(trouble) || clock.now() - progressAt > patience)) return trouble;
       if (trouble !== null) destinations.refresh(0);
       const rest = trouble === null ? (1000 * batch.length) / rate - (clock.now() - startedAt) : retryPause;
-      if (rest > 0 && this.#next < items.length) await sleep(clock, rest, this.#interrupt.signal);
+      if (rest > 0 && this.#next < items.length) await sleep(clock, rest, this.runner.signal);
     }
     return null;
   }

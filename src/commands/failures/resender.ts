@@ -153,9 +153,9 @@ export class Resender {
     const run = new ResendRun({ ...setup, asker: { service }, entries: entries.value });
     for (const known of this.#runs.keys()) if (!host.runs().has(known)) this.#runs.delete(known);
     this.#runs.set(id, run);
-    host.listRun(head, run, id);
+    host.listRun(head, run.runner, id);
     const messages = items.map(({ message }) => message);
-    const ended = run.run().finally(host.onChange);
+    const ended = run.runner.start().finally(host.onChange);
     ended.then(() => awaitProcessing(deps, messages, signal)).catch(host.onError);
     host.onChange();
     return ok(id);

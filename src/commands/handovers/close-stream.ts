@@ -5,7 +5,7 @@ import { closedSettings, takesWrites, textsIn } from '#domain/handovers/settings
 import { isRefusal, refusalOf } from '#collect/jetstream/errors.ts';
 import { waitUntil } from '#lib/waiting.ts';
 import { pubAckReply } from '#wire/ops/pub-ack.ts';
-import { HandoverStream } from './handover-stream.ts';
+import type { HandoverStream } from './handover-stream.ts';
 import { stopStep } from './step-error.ts';
 import type { HandoverContext } from './step.ts';
 

@@ -4,7 +4,7 @@ import type { SeenStream } from '#domain/handovers/plan.ts';
 import { limitsSubjects, objectIn } from '#domain/handovers/settings.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ComparedRange, DigestedMessage } from '#commands/verification/reader.ts';
-import { HandoverStream } from './handover-stream.ts';
+import type { HandoverStream } from './handover-stream.ts';
 import { digestWindow } from './read-digests.ts';
 import { attempt, forEach, stopStep } from './step-error.ts';
 import { tally, type HandoverContext } from './step.ts';

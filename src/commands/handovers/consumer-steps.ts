@@ -18,7 +18,7 @@ import type { SeenStream } from '#domain/handovers/plan.ts';
 import { ownSettings, settingsIn, textsIn, without } from '#domain/handovers/settings.ts';
 import { waitUntil } from '#lib/waiting.ts';
 import { endsWithInterest, giveFinalSettings } from './final-settings.ts';
-import { HandoverStream } from './handover-stream.ts';
+import type { HandoverStream } from './handover-stream.ts';
 import { repeatSettings } from './repeat-settings.ts';
 import { attempt, forEach, stopStep } from './step-error.ts';
 import { tally, type Step, type HandoverContext } from './step.ts';

@@ -1,12 +1,19 @@
+import type { RunState } from '#domain/runs/run.ts';
+import { Runner, type ActiveState, type RunKind, type StepOutcome } from '#domain/runs/runner.ts';
 import { failed, stopped, type OperationEnding } from '#contract/audit-rule.ts';
 import type { AuditedOperation } from '#domain/actions/audit/operation.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { controlsOf, currentLeg, holdsApplications, isBeforeSwitch } from '#domain/handovers/course.ts';
-import type { Handover, HandoverControl, HandoverStep, HandoverTrouble } from '#domain/handovers/handover.ts';
+import { controlsOf, currentLeg, holdsApplications, isBeforeSwitch, isOver } from '#domain/handovers/course.ts';
+import {
+  handoverStates,
+  type Handover,
+  type HandoverControl,
+  type HandoverStep,
+  type HandoverTrouble,
+} from '#domain/handovers/handover.ts';
 import { keepsWaiting, mustReopen, shownOf, type HandoverRecord } from '#domain/handovers/record.ts';
 import { invariant } from '#lib/invariant.ts';
 import { err, ok } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
 import { openEntry, type OpenEntry } from '#commands/audit/operation-entry.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { actingFor } from '#commands/interlock/audited.ts';
@@ -55,26 +62,57 @@ export function auditedOf({ kind, stream, legs }: Pick<Handover, 'kind' | 'strea
 /** It outlasts an election, a reconnect and the restart of a server (ms). */
 const timeout: DurationMs = 30_000;
 
-/** How soon a stopped handover that keeps applications waiting tries again (ms). */
-const retryPeriod: DurationMs = 3000;
+const runStates: Readonly<Record<Handover['state'], RunState>> = {
+  running: 'running',
+  takingBack: 'cancelling',
+  interrupted: 'interrupted',
+  stopped: 'stopped',
+  done: 'done',
+  takenBack: 'cancelled',
+  abandoned: 'cancelled',
+};
 
-/** Takes one handover through its steps. */
+/** Supplies the runner with one handover's record and steps. */
 export class HandoverRun {
+  readonly runner: Runner;
   #record: HandoverRecord;
   #progress: Handover['progress'] = null;
-  #step = new AbortController();
-  /** Ends the attempts that a stopped handover makes by itself. */
-  #retries = new AbortController();
+  /** Why the latest step has stopped. */
+  #trouble: HandoverTrouble | null = null;
   /** What it was doing when it stopped. */
-  #goesOnAs: Handover['state'] = 'running';
-  #work: Promise<void> = Promise.resolve();
-  #isStopped = false;
+  #goesOnAs: ActiveState = 'running';
+  /** The first entry in the audit log, which is opened before anything is saved. */
+  #entry: OpenEntry | null = null;
+  readonly #stopped = new AbortController();
 
+  /** A record that the service has left running waits for a person, unless applications are waiting for it. */
   constructor(
     private readonly host: HandoverHost,
     record: HandoverRecord,
+    isNew = false,
   ) {
-    this.#record = record;
+    const waits = !isNew && record.state === 'running' && !holdsApplications(record);
+    this.#record = waits ? { ...record, state: 'interrupted' } : record;
+    const kind: RunKind = {
+      step: (signal) => this.#step(signal),
+      undo: (signal) => this.#undo(signal),
+      progress: () => ({ done: this.#record.step, of: this.#record.steps.length }),
+      save: () => this.#saveStep(),
+      onStop: (signal) => this.#onStop(signal),
+      isOwing: () => keepsWaiting(this.#record),
+      putBack: async (signal) => ((await this.#tryAgain(signal)) ? this.#goesOnAs : null),
+      onState: (state) => this.#onState(state),
+      onStart: (person) => {
+        const entry = this.#entry ?? this.#openEntry(person ?? record.person);
+        this.#entry = null;
+        return () => void entry.end(this.#ending());
+      },
+    };
+    this.runner = new Runner(
+      kind,
+      { clock: host.deps.clock, signal: this.#stopped.signal },
+      runStates[this.#record.state],
+    );
   }
 
   get record(): HandoverRecord {
@@ -87,109 +125,80 @@ export class HandoverRun {
 
   /** Resolves once the handover is in the audit log and on disk, and goes on from there. */
   async start(): HandoverAttempt {
-    const entry = this.#openEntry(this.#record.person);
+    const entry = (this.#entry = this.#openEntry(this.#record.person));
     const reason = await entry.refusal;
-    const saved =
-      reason === null ? await this.#save({}) : err({ kind: 'request', failure: { kind: 'notSent', reason } } as const);
-    if (saved.ok) this.#drive(entry);
-    else await entry.end({ outcome: { kind: 'aborted', reason: reason ?? 'auditNotSaved' } });
-    return saved;
+    if (reason === null && (await this.#save({}))) {
+      this.restart();
+      return ok(undefined);
+    }
+    await entry.end({ outcome: { kind: 'aborted', reason: reason ?? 'auditNotSaved' } });
+    return err(reason === null ? { kind: 'notSaved' } : { kind: 'request', failure: { kind: 'notSent', reason } });
   }
 
-  /** After a restart of the service, it waits for a person, unless applications are waiting for it. */
-  restart(): void {
-    const { state, person } = this.#record;
-    if (state === 'takingBack' || (state === 'running' && holdsApplications(this.#record)))
-      this.#drive(this.#openEntry(person));
-    else if (state === 'running') this.#note({ state: 'interrupted' });
-    else this.#drive(null);
+  restart(person?: string, state?: ActiveState): void {
+    this.runner.start(person, state).catch(this.host.onError);
   }
 
   /** `false`: it does not allow this now. */
   async control(control: HandoverControl, person: string): Promise<boolean> {
     if (!controlsOf(this.#record).includes(control)) return false;
-    if (this.#record.state !== 'running') {
-      this.#retries.abort();
-      await this.#work;
-      // Another person may have been quicker.
-      if (!controlsOf(this.#record).includes(control)) return false;
-    }
-    const isRunning = this.#record.state === 'running';
-    const states = { resume: 'running', takeBack: 'takingBack', abandon: 'abandoned' } as const;
-    this.#note({ state: states[control], trouble: null });
-    if (isRunning) this.#step.abort();
-    else if (control !== 'abandon') this.#drive(this.#openEntry(person));
+    await this.runner.settle();
+    // Another person may have been quicker.
+    if (!controlsOf(this.#record).includes(control)) return false;
+    if (control === 'abandon') this.#note({ state: 'abandoned' });
+    if (control === 'abandon' || this.#record.state === 'running') this.runner.cancel();
+    else this.restart(person, control === 'resume' ? 'running' : 'cancelling');
     await this.#save({});
     return true;
   }
 
   /** Ends the work where it is, because the session ends. What is on disk lets the next one go on. */
   stop(): void {
-    this.#isStopped = true;
-    this.#step.abort();
-    this.#retries.abort();
+    this.#stopped.abort();
   }
 
-  /** `first`: the audit entry of the steps that are due now. */
-  #drive(first: OpenEntry | null): void {
-    this.#retries = new AbortController();
-    const { signal } = this.#retries;
-    const work = async () => {
-      if (first !== null) await this.#takeAudited(first);
-      while (await this.#retry(signal)) {
-        this.#note({ state: this.#goesOnAs, trouble: null });
-        await this.#takeAudited(this.#openEntry(this.#record.person));
-      }
-    };
-    this.#work = work().catch(this.host.onError);
+  async #step(signal: AbortSignal): Promise<StepOutcome> {
+    const { step, steps: all } = this.#record;
+    if (!(await this.#succeeds(this.#nextStep(), signal))) return 'stopped';
+    // A step that is being taken back does not count, and neither does one that the next session has to repeat.
+    if (this.runner.state === 'running') this.#note({ step: step + 1 });
+    return step === all.length - 1 ? 'done' : 'more';
   }
 
-  async #takeAudited(entry: OpenEntry): Promise<void> {
-    await this.#takeSteps().catch((error: unknown) => {
-      this.host.onError(error);
-      return this.#save({ state: 'stopped', trouble: { kind: 'request', failure: { kind: 'unreadable' } } });
-    });
-    void entry.end(this.#ending());
+  async #undo(signal: AbortSignal): Promise<StepOutcome> {
+    if (!(await this.#succeeds(takeBack, signal))) return 'stopped';
+    return this.#record.isReturning ? 'more' : 'done';
   }
 
-  async #takeSteps(): Promise<void> {
-    while (this.#isActive()) {
-      const { state, step } = this.#record;
-      const outcome = await this.#take(state === 'takingBack' ? takeBack : this.#nextStep());
-      if (this.#isStopped) return;
-      // A person has asked to take it back, which has cut this step short.
-      if (state === 'running' && this.#record.state === 'takingBack') continue;
-      const isLast = step === this.#record.steps.length - 1;
-      const next = state === 'running' ? { step: step + 1, ...(isLast && { state: 'done' as const }) } : {};
-      const saved = outcome.ok ? await this.#save(next) : outcome;
-      if (!saved.ok && this.#isActive()) await this.#halt(saved.error);
-    }
+  async #succeeds(step: Step, signal: AbortSignal): Promise<boolean> {
+    // What remains if the step has a bug.
+    this.#trouble = { kind: 'request', failure: { kind: 'unreadable' } };
+    const outcome = await this.#take(step, signal);
+    if (!outcome.ok) this.#trouble = outcome.error;
+    return outcome.ok;
   }
 
-  #isActive(): boolean {
-    return !this.#isStopped && (this.#record.state === 'running' || this.#record.state === 'takingBack');
+  async #saveStep(): Promise<boolean> {
+    const isSaved = await this.#save({});
+    if (!isSaved) this.#trouble = { kind: 'notSaved' };
+    return isSaved;
   }
 
   /** Before the switch, applications need not wait for a person. */
-  async #halt(trouble: HandoverTrouble): Promise<void> {
-    this.#goesOnAs = trouble.kind === 'switched' ? 'running' : this.#record.state;
+  async #onStop(signal: AbortSignal): Promise<void> {
+    const isRunning = this.#record.state === 'running';
+    this.#goesOnAs = isRunning || this.#trouble?.kind === 'switched' ? 'running' : 'cancelling';
     const record = { ...this.#record, state: 'stopped' } as const;
-    if (this.#record.state === 'running' && holdsApplications(record) && isBeforeSwitch(record))
-      await this.#take(reopen);
-    if (!this.#isStopped) await this.#save({ state: 'stopped', trouble });
+    if (isRunning && holdsApplications(record) && isBeforeSwitch(record)) await this.#take(reopen, signal);
+  }
+
+  #onState(state: RunState): void {
+    const own = isOver(this.#record) ? this.#record.state : handoverStates.find((one) => runStates[one] === state);
+    invariant(own !== undefined, 'a handover cannot be paused');
+    this.#note({ state: own, trouble: state === 'stopped' ? this.#trouble : null });
   }
 
   /** Tries to serve the applications that wait for a stopped handover. Resolves with whether it can go on. */
-  async #retry(signal: AbortSignal): Promise<boolean> {
-    while (keepsWaiting(this.#record)) {
-      await sleep(this.host.deps.clock, retryPeriod, signal);
-      const canGoOn = !signal.aborted && (await this.#tryAgain(signal));
-      if (signal.aborted) return false;
-      if (canGoOn) return true;
-    }
-    return false;
-  }
-
   async #tryAgain(signal: AbortSignal): Promise<boolean> {
     const { trouble } = this.#record;
     let step = isBeforeSwitch(this.#record) ? awaitReplicas : this.#nextStep();
@@ -201,7 +210,7 @@ export class HandoverRun {
     }
     // A second copy refuses publishers again, so it is not repeated for a cause that lasts.
     if (step === awaitReplicas && trouble !== null && !mayPass(trouble)) return false;
-    return (await this.#save({})).ok && (await this.#take(step, signal)).ok;
+    return (await this.#save({})) && (await this.#take(step, signal)).ok;
   }
 
   #nextStep(): Step {
@@ -210,7 +219,7 @@ export class HandoverRun {
     return steps[name];
   }
 
-  async #take(step: Step, signal = (this.#step = new AbortController()).signal): HandoverAttempt {
+  async #take(step: Step, signal: AbortSignal): HandoverAttempt {
     const { deps, siteOf, onChange } = this.host;
     const leg = this.#record.legs[currentLeg(this.#record)];
     invariant(leg !== undefined, 'each step has a leg');
@@ -225,7 +234,9 @@ export class HandoverRun {
       from: new HandoverStream(siteOf(leg.from.cluster), leg.from.stream, waiting),
       to: new HandoverStream(siteOf(leg.to.cluster), leg.to.stream, waiting),
       note: (change) => void (this.#record = { ...this.#record, ...change }),
-      save: async (change) => void ((await this.#save(change)).ok || stopStep('notSaved')),
+      save: async (change) => {
+        if (!(await this.#save(change))) stopStep('notSaved');
+      },
       report: (count, of) => void (this.#progress = { done: Math.min(count, of), of }),
     };
     try {
@@ -241,9 +252,9 @@ export class HandoverRun {
     this.host.onChange();
   }
 
-  async #save(change: Partial<HandoverRecord>): HandoverAttempt {
+  async #save(change: Partial<HandoverRecord>): Promise<boolean> {
     this.#note(change);
-    return !this.#isStopped && (await this.host.save(this.#record)) ? ok(undefined) : err({ kind: 'notSaved' });
+    return !this.#stopped.signal.aborted && this.host.save(this.#record);
   }
 
   #openEntry(person: string): OpenEntry {

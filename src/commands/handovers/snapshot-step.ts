@@ -16,7 +16,7 @@ import { streamReply } from '#wire/ops/change.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
 import { reserveConsumers } from './consumer-steps.ts';
 import { deleteCopy } from './delete-copy.ts';
-import { HandoverStream } from './handover-stream.ts';
+import type { HandoverStream } from './handover-stream.ts';
 import { attempt, must, stopStep, type HandoverAttempt } from './step-error.ts';
 import { closingToken, isLastLeg, settingsOfLeg, type Step, type HandoverContext } from './step.ts';
 

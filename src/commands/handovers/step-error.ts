@@ -1,5 +1,5 @@
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
-import { simpleTroubles, type HandoverTrouble } from '#domain/handovers/handover.ts';
+import type { HandoverTrouble, simpleTroubles } from '#domain/handovers/handover.ts';
 import { isPassing } from '#collect/jetstream/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 

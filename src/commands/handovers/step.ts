@@ -5,7 +5,7 @@ import type { HandoverTally } from '#domain/handovers/handover.ts';
 import type { HandoverRecord } from '#domain/handovers/record.ts';
 import { mirrorSettings, provisionalSettings, settingsIn, temporarySettings } from '#domain/handovers/settings.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { HandoverStream } from './handover-stream.ts';
+import type { HandoverStream } from './handover-stream.ts';
 
 /** What a step works with. A step may be begun any number of times, and so looks at the streams before it changes them. */
 export interface HandoverContext {

@@ -37,6 +37,6 @@ export const takeBack: Step = async (context) => {
   const deleted = record.kind === 'convert' ? await attempt(() => deleteCopy(context)) : null;
   // A stream that somebody else has made under the copy's name is not this handover's to delete.
   if (deleted?.ok === false && deleted.error.kind !== 'nameTaken') stopStep(deleted.error);
-  const returning = { ...freshLeg, wanted: record.old, isReturning: true, state: 'running' } as const;
-  context.note(currentLeg(record) === 0 ? { state: 'takenBack' } : returning);
+  const returning = { ...freshLeg, wanted: record.old, isReturning: true };
+  if (currentLeg(record) > 0) context.note(returning);
 };

@@ -23,7 +23,10 @@ export function once<Result>(
   if (first) return first.result as Promise<Result>;
   let end: Promise<unknown> | undefined;
   const forget = () => void all.delete(entry);
-  const result = run((until) => (end = until)).finally(() => void (end ? end.then(forget, forget) : forget()));
+  const result = run((until) => void (end = until)).finally(() => {
+    if (end) end.then(forget, forget);
+    else forget();
+  });
   const entry = { request, result };
   all.add(entry);
   return result;

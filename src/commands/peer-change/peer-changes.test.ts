@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
 import { realSettingsKey } from '#domain/base/temporary-settings.ts';
+import type { RunDriver } from '#domain/runs/run.ts';
 import { commandSession, replyOf } from '#testing/command-session.ts';
 import { nodeOf, type ScriptedStream } from '#testing/scripted-server/cluster.ts';
 import { createCommands } from '#commands/create-commands.ts';
@@ -12,10 +13,11 @@ const dataMissing = { kind: 'notVerified', reason: 'dataMissing' };
 
 /** S has 100 messages and a consumer that has acknowledged 40. */
 async function session(change: Partial<ScriptedStream> = {}) {
-  const one = await commandSession(createCommands);
+  const runs: RunDriver[] = [];
+  const one = await commandSession((deps) => createCommands({ ...deps, listRun: (_, run) => void runs.push(run) }));
   Object.assign(one.stream, { lastSeq: 100, consumers: ['C'], consumedSeq: 40, ...change });
   await one.clock.advance(70_000);
-  return one;
+  return { ...one, runs };
 }
 
 describe('after a move', () => {
@@ -166,6 +168,18 @@ describe('an R2 interest stream on 2.15', () => {
     const { plan, run, transport } = await moving(true);
     transport.sendChange = () => Promise.resolve(accepted);
     expect(await run(await plan(move))).toMatchObject({ value: { kind: 'notVerified', reason: 'settingsLeft' } });
+  });
+
+  it.for(['outlasts every wait', 'is cancelled'])('is set back without a person if its change %s', async (how) => {
+    const { stream, plan, run, sent, clock, runs } = await moving(true);
+    stream.behind.set('n4', 50);
+    await run(await plan(move));
+    if (how === 'is cancelled') runs[0]?.cancel?.(undefined);
+    await clock.advance(how === 'is cancelled' ? 60_000 : 900_000);
+    expect(sent).toEqual(['update limits', 'move limits']);
+    stream.behind.clear();
+    await clock.advance(20_000);
+    expect([sent.at(-1), runs[0]?.holds?.()]).toEqual(['update interest', []]);
   });
 
   it('is neither set back nor changed again while its new replica is behind', async () => {

@@ -1,28 +1,91 @@
 import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
-import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
-import type { DurationMs } from '#domain/base/time.ts';
-import type { RunState } from '#domain/runs/run.ts';
+import { accountInKey, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { phaseOfRun, type Run } from '#domain/runs/run.ts';
+import { Runner, type RunKind } from '#domain/runs/runner.ts';
 import { waitUntil } from '#lib/waiting.ts';
+import { streamReply } from '#wire/ops/change.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { asRun } from '#commands/interlock/interlock.ts';
+import { streamClient } from '#commands/stream-client.ts';
 import { changeDirectly } from './change-directly.ts';
-import { isRunning, type ChangeProgress } from './progress.ts';
-import { takeDetour } from './take-detour.ts';
-
-const lookEvery: DurationMs = 500;
+import { isRunning } from './progress.ts';
+import { setBack, takeDetour } from './take-detour.ts';
 
 /** What a run needs, whose steps change peers. */
 export interface RunDeps extends PipelineDeps {
   readonly peerChanges: PeerChanges;
 }
 
-interface Followed {
+const notCompared: Outcome = { kind: 'notVerified', reason: 'dataUnread' };
+
+/** One change, which is listed as a run once it outlasts its action or has temporary settings. */
+class PeerChangeRun {
+  readonly runner: Runner;
   /** `null` until there is an outcome, be it only that the change is still running. */
-  outcome: Outcome | null;
-  isOver: boolean;
-  /** The steps of a detour rely on each other, also while the stream looks as if nothing were going on. */
-  isDetour: boolean;
-  readonly abandoned: AbortController;
+  outcome: Outcome | null = null;
+  /** The stream may have temporary settings. */
+  isOwing = false;
+  isListed = false;
+
+  constructor(
+    private readonly deps: PipelineDeps,
+    private readonly stream: StreamKey | null,
+    command: Command,
+    work: (signal: AbortSignal) => Promise<Outcome>,
+    onOutcome?: (outcome: Outcome) => void,
+  ) {
+    const kind: RunKind = {
+      step: async (signal) => {
+        this.outcome = await work(signal);
+        return this.outcome.kind === 'verified' ? 'done' : 'stopped';
+      },
+      undo: async (signal) => ((await this.putBack(signal)) ? 'done' : 'stopped'),
+      onStart: () => () => this.outcome && onOutcome?.(this.outcome),
+      isOwing: () => this.isOwing,
+      putBack: (signal) => this.putBack(signal).then(() => null),
+      progress: () => ({ done: Number(this.runner.state === 'done'), of: 1 }),
+      holds: () => (stream !== null && this.isListed ? [stream] : []),
+      steps: () => {
+        const { outcome } = this;
+        const isOpen = outcome === null || this.runner.state === 'running';
+        return [{ command, state: isOpen ? { kind: 'running' } : stepStateOf(outcome) }];
+      },
+    };
+    this.runner = new Runner(kind, deps);
+  }
+
+  /** Everybody then sees that Conclave is still at work and how it ends, and a page asks before it is closed. */
+  list(earlier?: Run): void {
+    const { deps, stream } = this;
+    if (this.isListed || stream === null) return;
+    this.isListed = true;
+    const {
+      person = deps.audit.actor().person ?? null,
+      byTenant = deps.tenant !== undefined,
+      startedAt = deps.clock.now(),
+    } = earlier ?? {};
+    const head = {
+      task: { kind: 'peerChange', stream },
+      account: accountInKey(stream),
+      person,
+      byTenant,
+      startedAt,
+    } as const;
+    deps.listRun?.(head, this.runner, earlier?.id);
+  }
+
+  /** Resolves with whether the stream has its real settings. */
+  async putBack(signal: AbortSignal): Promise<boolean> {
+    const { deps, stream } = this;
+    if (!this.isOwing || stream === null) return true;
+    const progress = { signal, tell: () => undefined, isCalledOff: () => false };
+    const found = await streamClient(deps, streamPlace(stream)).find(streamReply);
+    const isGone = found.ok && found.value === null;
+    this.isOwing = !isGone && !(await setBack({ deps: asRun(deps), stream, progress }, true));
+    if (!this.isOwing && this.outcome?.kind === 'notVerified') this.outcome = notCompared;
+    return !this.isOwing;
+  }
 }
 
 /**
@@ -31,41 +94,55 @@ interface Followed {
  */
 export class PeerChanges {
   /** The latest change of each stream or, under `null`, of a whole server. */
-  readonly #latest = new Map<StreamKey | null, Followed>();
-  readonly #stopped = new AbortController();
+  readonly #latest = new Map<StreamKey | null, PeerChangeRun>();
 
-  /** Whether a change that is listed as a run, or a detour, has the stream to itself. */
   holds(stream: StreamKey): boolean {
-    const followed = this.#latest.get(stream);
-    return followed?.isOver === false && (followed.isDetour || followed.outcome !== null);
+    return this.#latest.get(stream)?.runner.holds().includes(stream) === true;
   }
 
   /** `plan`: the engine's own. */
   run(deps: PipelineDeps, plan: Plan, confirmed: ConfirmedPlan, isCalledOff = () => false): Promise<Outcome> {
-    const stream = streamOf(plan.command);
-    const followed: Followed = { outcome: null, isOver: false, isDetour: false, abandoned: new AbortController() };
-    if (plan.command.kind !== 'streamCancelMove') {
-      if (this.#latest.get(stream)?.isDetour && stream !== null && this.holds(stream))
-        return Promise.resolve({ kind: 'aborted', reason: 'heldByRun' });
-      this.#latest.set(stream, followed);
-    }
-    const signal = AbortSignal.any([this.#stopped.signal, followed.abandoned.signal]);
+    const { command } = plan;
+    const stream = streamOf(command);
+    const isCancellation = command.kind === 'streamCancelMove';
+    // The steps of a detour rely on each other, also while the stream looks as if nothing were going on.
+    if (
+      !isCancellation &&
+      command.kind !== 'streamPeerRemove' &&
+      stream &&
+      this.holds(stream) &&
+      this.#latest.get(stream)?.isOwing
+    )
+      return Promise.resolve({ kind: 'aborted', reason: 'heldByRun' });
     return new Promise((resolve, reject) => {
       const tell = (outcome: Outcome) => {
-        if (followed.outcome === null && !followed.isOver) listAsRun(deps, plan, followed);
-        followed.outcome = outcome;
-        resolve(outcome);
+        run.list();
+        resolve((run.outcome = outcome));
       };
-      const progress: ChangeProgress = { tell, signal, isCalledOff: () => isCalledOff() || signal.aborted };
-      const work = plan.detour
-        ? takeDetour(deps, confirmed, () => (followed.isDetour = true), progress)
-        : changeDirectly(deps, confirmed, progress);
-      const end = (outcome: Outcome) => {
-        followed.isOver = true;
-        tell(outcome);
+      const owes = async (isOwing: boolean) => {
+        run.isOwing = isOwing;
+        run.list();
+        await deps.saveRuns?.();
       };
-      void work.then(end, reject).finally(() => (followed.isOver = true));
+      const work = (signal: AbortSignal) => {
+        const progress = { tell, signal, isCalledOff: () => isCalledOff() || signal.aborted };
+        return plan.detour ? takeDetour(deps, confirmed, owes, progress) : changeDirectly(deps, confirmed, progress);
+      };
+      const run = new PeerChangeRun(deps, stream, command, work, resolve);
+      if (!isCancellation) this.#latest.set(stream, run);
+      run.runner.start().catch(reject);
     });
+  }
+
+  /** After a restart of the service. What the stream held before is no longer known, so it cannot be compared. */
+  resume(deps: PipelineDeps, earlier: Run, stream: StreamKey): Promise<void> {
+    const work = async (signal: AbortSignal): Promise<Outcome> =>
+      (await run.putBack(signal)) ? notCompared : { kind: 'notVerified', reason: 'settingsLeft' };
+    const run = new PeerChangeRun(deps, stream, { kind: 'streamUpdate', stream, config: '' }, work);
+    run.isOwing = true;
+    run.list(earlier);
+    this.#latest.set(stream, run);
+    return run.runner.start();
   }
 
   /** Waits while the command's change is still running, and resolves with its outcome by then. */
@@ -75,52 +152,16 @@ export class PeerChanges {
     outcome: Outcome,
     isCalledOff: () => boolean,
   ): Promise<Outcome> {
-    const followed = this.#latest.get(streamOf(command));
-    if (followed === undefined || !isRunning(outcome)) return outcome;
-    const wait = { clock, signal, timeout: Infinity, pause: lookEvery };
+    const run = this.#latest.get(streamOf(command));
+    if (run === undefined || !isRunning(outcome)) return outcome;
     return waitUntil(
-      wait,
-      () => followed.outcome ?? outcome,
-      (latest) => followed.isOver || !isRunning(latest) || isCalledOff(),
+      { clock, signal, timeout: Infinity, pause: 500 },
+      () => run.outcome ?? outcome,
+      (latest) => phaseOfRun(run.runner) !== 'active' || !isRunning(latest) || isCalledOff(),
     );
-  }
-
-  stop(): void {
-    this.#stopped.abort();
   }
 }
 
 function streamOf(command: Command): StreamKey | null {
   return 'stream' in command ? command.stream : null;
-}
-
-function runStateOf({ isOver, abandoned, outcome }: Followed): RunState {
-  if (abandoned.signal.aborted) return isOver ? 'cancelled' : 'cancelling';
-  if (!isOver) return 'running';
-  return outcome?.kind === 'verified' ? 'done' : 'stopped';
-}
-
-/** Everybody then sees that Conclave is still at work and how it ends, and a page asks before it is closed. */
-function listAsRun({ listRun, audit, clock, tenant }: PipelineDeps, plan: Plan, followed: Followed): void {
-  const stream = streamOf(plan.command);
-  if (stream === null) return;
-  const { account } = streamPlace(stream);
-  const person = audit.actor().person ?? null;
-  listRun?.(
-    { task: { kind: 'peerChange', stream }, account, person, byTenant: tenant !== undefined, startedAt: clock.now() },
-    {
-      status: () => ({
-        state: runStateOf(followed),
-        progress: { done: Number(runStateOf(followed) === 'done'), of: 1 },
-      }),
-      get steps() {
-        const { isOver, outcome } = followed;
-        return [
-          { command: plan.command, state: isOver && outcome ? stepStateOf(outcome) : { kind: 'running' as const } },
-        ];
-      },
-      holds: () => (followed.isOver ? [] : [stream]),
-      cancel: () => followed.abandoned.abort(),
-    },
-  );
 }

@@ -1,7 +1,7 @@
 /*
  * Changes an interest stream's peers with Limits retention. Each step is an action like any other: planned from fresh data,
  * audited, sent once and verified. Whatever becomes of the steps in between, the real settings are set back as soon as
- * that is safe. They are noted in the stream's metadata, so a finding says what is left if this process ends first.
+ * that is safe. They are noted in the stream's metadata, so a finding says what is left if a page is closed first.
  */
 import type { Command, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import { changesPeers, verifyDeadlineOf } from '#domain/actions/rules/actions.ts';
@@ -31,11 +31,11 @@ interface Journey {
   readonly progress: ChangeProgress;
 }
 
-/** `hold`: called once the change is admitted, from when no other may touch the stream. */
+/** `owes`: told before the stream gets temporary settings, and when those need not be set back any more. */
 export async function takeDetour(
   deps: PipelineDeps,
   confirmed: ConfirmedPlan,
-  hold: () => void,
+  owes: (isOwing: boolean) => Promise<void>,
   progress: ChangeProgress,
 ): Promise<Outcome> {
   const { clock } = deps;
@@ -45,20 +45,22 @@ export async function takeDetour(
   const { plan } = checked.value;
   const { command, detour } = plan;
   if (detour === undefined || !('stream' in command)) return { kind: 'aborted', reason: 'planChanged' };
-  hold();
   const journey = { deps: asRun(deps), stream: command.stream, progress };
   const baselines = takeBaselines(plan);
   const begun = clock.now();
   const opening = await editOf(deps, command.stream, withLimitsRetention);
   if (opening === null) return notSent;
+  await owes(true);
   const stopTimer = clock.after(verifyDeadlineOf(plan), () => progress.tell(stillRunning));
   try {
     const opened = await step(journey, opening);
-    if (opened.kind === 'aborted' || opened.kind === 'failed') return opened;
+    if (opened.kind === 'aborted' || opened.kind === 'failed') return await owes(false).then(() => opened);
     const changed = opened.kind === 'verified' ? await changeMeanwhile(journey, command) : opened;
     // A stream whose replicas lack data is left as it is, so that Interest retention removes nothing more.
-    if (changed.kind === 'notVerified' && changed.reason === 'dataMissing') return changed;
+    if (changed.kind === 'notVerified' && changed.reason === 'dataMissing')
+      return await owes(false).then(() => changed);
     if (!(await setBack(journey))) return { kind: 'notVerified', reason: 'settingsLeft' };
+    await owes(false);
     const data = await followCopies(deps, baselines, progress);
     return withData(changed.kind === 'verified' ? { ...changed, tookMs: clock.now() - begun } : changed, data);
   } finally {
@@ -76,12 +78,12 @@ async function changeMeanwhile(journey: Journey, command: Command): Promise<Outc
 
 /**
  * Resolves with whether the stream has its real settings for good. A leader that is behind reports them too, and applies
- * the temporary ones later, so they count only once they have been requested.
+ * the temporary ones later, so they count only once they have been requested, or when it `isLate`.
  */
-async function setBack(journey: Journey): Promise<boolean> {
+export async function setBack(journey: Journey, isLate = false): Promise<boolean> {
   const { deps, stream, progress } = journey;
   const always = { ...journey, progress: { ...progress, isCalledOff: () => progress.signal.aborted } };
-  let isRequested = false;
+  let isRequested = isLate;
   for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
     if (!(await awaitSettled(deps, stream, progress))) return false;
     const edit = await editOf(deps, stream, withRealSettings);

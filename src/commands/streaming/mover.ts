@@ -106,7 +106,7 @@ export class Mover {
     const task = { kind: 'streamingMove', choices } as const;
     deps.listRun?.(
       { task, account: null, person: person ?? null, byTenant: false, startedAt: deps.clock.now() },
-      this.#latest,
+      this.#latest.runner,
     );
     return null;
   }

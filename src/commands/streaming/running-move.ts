@@ -1,7 +1,7 @@
-import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { serverLimits } from '#domain/config/stream/context.ts';
-import type { RunDriver, RunStatus } from '#domain/runs/run.ts';
+import { phaseOfRun, type RunState } from '#domain/runs/run.ts';
+import { Runner, type RunKind, type StepOutcome } from '#domain/runs/runner.ts';
 import { blockedIn, unswitched } from '#domain/streaming/move/hindrances.ts';
 import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '#domain/streaming/move/move.ts';
 import { paceOf, withSample, type PaceSample } from '#domain/streaming/move/pace.ts';
@@ -19,18 +19,16 @@ const maxRoundPause: DurationMs = 5000;
 /** Between plans, which show what has come in the way of the switch (ms). Longer if they take long. */
 const planPause: DurationMs = 10_000;
 const sampleEvery: DurationMs = 500;
-const runStates = { paused: 'paused', switched: 'done', failed: 'stopped' } as const;
+const ends: Partial<Record<RunState, MoveRun['phase']>> = { done: 'switched', stopped: 'failed' };
 
 /** One run of a move: rounds of copying, until it is paused or switched. */
-export class RunningMove implements RunDriver {
-  readonly ended: Promise<void>;
+export class RunningMove {
+  readonly runner: Runner;
   readonly #context: MoveContext;
-  readonly #paused = new AbortController();
   /** Cuts the pause after a round short. */
   #woken = new AbortController();
   readonly #moves = new Map<string, ChannelMove>();
   readonly #startedAt: LocalMs;
-  #end: 'paused' | 'switched' | 'failed' | null = null;
   #endedAt: LocalMs | null = null;
   #isSwitching = false;
   #hindrances: readonly SwitchHindrance[] = [];
@@ -43,14 +41,23 @@ export class RunningMove implements RunDriver {
   #stopSampling: () => void = () => undefined;
 
   constructor(context: Omit<MoveContext, 'signal' | 'ownInboxes' | 'replan'>, plan: MovePlan) {
-    this.#context = { ...context, signal: this.#paused.signal, ownInboxes: new Set(), replan: () => this.#replan() };
+    const kind: RunKind = {
+      step: () => (this.#isSwitching ? this.#switch() : this.#round()),
+      progress: () => {
+        const { copied = 0, left = 0 } = this.#samples.at(-1) ?? {};
+        return { done: copied, of: copied + left };
+      },
+      holds: () => [...this.#moves.values()].flatMap((move) => (move.isOver ? [] : [move.ends.stream.key])),
+      canPause: true,
+    };
+    this.runner = new Runner(kind, context.deps);
+    this.#context = { ...context, signal: this.runner.signal, ownInboxes: new Set(), replan: () => this.#replan() };
     this.#startedAt = context.deps.clock.now();
     this.#obstacles = this.#needsProbe ? null : blockedIn(plan);
     this.#nextPlanAt = this.#startedAt + planPause;
     this.#movesFor(plan);
     this.#sample();
-    this.ended = this.#run().finally(() => {
-      this.#end ??= this.#paused.signal.aborted ? 'paused' : 'failed';
+    void this.runner.start().finally(() => {
       this.#endedAt = context.deps.clock.now();
       this.#stopSampling();
       this.#sample();
@@ -58,18 +65,19 @@ export class RunningMove implements RunDriver {
   }
 
   get isRunning(): boolean {
-    return this.#end === null;
+    return phaseOfRun(this.runner) === 'active';
   }
 
   get state(): MoveRun {
     const { choices, deps } = this.#context;
     const moves = [...this.#moves.values()];
     const isFollowing = moves.every((move) => move.isOver || move.isFollowing);
+    const active = this.#isSwitching ? 'switching' : isFollowing ? 'following' : 'copying';
     return {
       choices,
       startedAt: this.#startedAt,
       at: this.#endedAt ?? deps.clock.now(),
-      phase: this.#end ?? (this.#isSwitching ? 'switching' : isFollowing ? 'following' : 'copying'),
+      phase: this.isRunning ? active : (ends[this.runner.state] ?? 'paused'),
       channels: moves.map(({ progress }) => progress),
       ...(this.isRunning ? paceOf(this.#samples) : { rate: null, timeLeft: null }),
       obstacles: this.#obstacles,
@@ -78,23 +86,11 @@ export class RunningMove implements RunDriver {
     };
   }
 
-  status(): RunStatus {
-    const { copied = 0, left = 0 } = this.#samples.at(-1) ?? {};
-    const state = this.#end === null ? 'running' : runStates[this.#end];
-    return { state, progress: { done: copied, of: copied + left } };
-  }
-
-  readonly holds = (): readonly StreamKey[] =>
-    [...this.#moves.values()].flatMap((move) => (this.isRunning && !move.isOver ? [move.ends.stream.key] : []));
-
-  readonly pause = (): Promise<void> => {
-    this.#paused.abort();
-    this.#woken.abort();
-    return this.ended;
-  };
-
   /** What has been copied stays. */
-  readonly cancel = this.pause;
+  pause(): Promise<void> {
+    this.runner.pause?.();
+    return this.runner.ended;
+  }
 
   /** Begins after the turns that are under way. */
   switch(): void {
@@ -103,15 +99,7 @@ export class RunningMove implements RunDriver {
     this.#woken.abort();
   }
 
-  async #run(): Promise<void> {
-    const { signal } = this.#context;
-    while (!signal.aborted && this.#end === null) {
-      if (this.#isSwitching) await this.#switch();
-      else await this.#round();
-    }
-  }
-
-  async #round(): Promise<void> {
+  async #round(): Promise<StepOutcome> {
     const context = this.#context;
     const { clock } = context.deps;
     const startedAt = clock.now();
@@ -130,9 +118,10 @@ export class RunningMove implements RunDriver {
     });
     // Channels that are all switched, by another page for one, still need the report.
     if (all.every(({ step }) => step === 'switched')) this.#isSwitching = true;
-    else if (all.every(({ isOver }) => isOver)) this.#end = 'failed';
+    else if (all.every(({ isOver }) => isOver)) return 'stopped';
     const isBusy = due.some((move) => move.trouble === null && !move.isFollowing);
-    if (!isBusy && !this.#isSwitching && this.#end === null) await sleep(clock, pause, this.#woken.signal);
+    if (!isBusy && !this.#isSwitching) await sleep(clock, pause, AbortSignal.any([context.signal, this.#woken.signal]));
+    return 'more';
   }
 
   /** One list for all channels, so that an idle one costs no request of its own. `false`: none may be read now. */
@@ -171,15 +160,16 @@ export class RunningMove implements RunDriver {
     return plan;
   }
 
-  async #switch(): Promise<void> {
+  async #switch(): Promise<StepOutcome> {
     const switched = await switchOver(this.#context, (plan) => this.#movesFor(plan));
     this.#isSwitching = false;
     if (switched.ok) {
       this.#report = switched.value.report;
-      if (this.#report !== null) this.#end = 'switched';
+      if (this.#report !== null) return 'done';
       // A channel has appeared at the last moment.
-      else this.#hindrances = unswitched(switched.value).map(({ channel }) => ({ kind: 'stillPublishing', channel }));
+      this.#hindrances = unswitched(switched.value).map(({ channel }) => ({ kind: 'stillPublishing', channel }));
     } else if (!this.#context.signal.aborted) this.#hindrances = switched.error;
+    return 'more';
   }
 
   #movesFor({ channels }: MovePlan): ReadonlyMap<string, ChannelMove> {

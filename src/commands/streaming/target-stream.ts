@@ -11,14 +11,14 @@ import { timestampIn } from '#domain/streaming/move/names.ts';
 import type { TargetStream } from '#domain/streaming/move/target.ts';
 import { failureOf, isPassing, isRefusal } from '#collect/jetstream/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { pull, subjectOf, type PulledMessage } from '#transport/account-client.ts';
+import { subjectOf, type PulledMessage } from '#transport/account-client.ts';
 import type { Transport } from '#transport/transport.ts';
 import { targetStreamReply } from '#wire/ops/account.ts';
 import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
 import { ownConnection } from '#commands/account/own-connection.ts';
 import { admit, admitTo, nothingToCheck, type Sender } from '#commands/interlock/interlock.ts';
 import { getMessage } from '#commands/messages/message.ts';
-import { streamClient, StreamClient } from '#commands/stream-client.ts';
+import { streamClient, type StreamClient } from '#commands/stream-client.ts';
 import { targetSilent, type Attempt, type MoveContext } from './context.ts';
 
 /** A purge of many messages rewrites files (ms). */

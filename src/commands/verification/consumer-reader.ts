@@ -4,7 +4,6 @@ import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
 import type { Pulled, PulledMessage } from '#transport/account-client.ts';
-import { subject } from '#transport/subject.ts';
 import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
 import { digestOfDelivered } from './digest.ts';
 import { withConsumerOn } from './placed-consumer.ts';

@@ -97,12 +97,12 @@ export const planBasis = shape<PlanBasis>({
 export const isRising = v.exactOptional(v.literal(true));
 
 /** The engine sends no change that removes more messages than its confirmed plan has here. */
-export const confirmedRemoval = v.exactOptional(
+export const confirmedRemoval = v.optional(
   limited(shape<Omit<Removal, 'upstreams'>>({ atLeast: count, atMost: v.nullable(count), isRising }), mayRemove),
 );
 
 const messageTime = v.nullable(serverTime);
-export const seenStream = v.exactOptional(
+export const seenStream = v.optional(
   shape<StreamIdentity>({
     created: v.exactOptional(messageTime),
     messages: count,

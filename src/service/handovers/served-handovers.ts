@@ -12,7 +12,6 @@ import { isBeforeSwitch, isOver } from '#domain/handovers/course.ts';
 import type { DestinationAccount, Handover, HandoverChoices, Leg } from '#domain/handovers/handover.ts';
 import { refusedPlan, type OrderedPlan } from '#domain/handovers/plan.ts';
 import { newRecord, type HandoverRecord } from '#domain/handovers/record.ts';
-import type { RunState } from '#domain/runs/run.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
@@ -27,16 +26,6 @@ import type { HandoverAttempt } from '#commands/handovers/step-error.ts';
 import { OriginNotes } from './origin-notes.ts';
 import { remoteSite, type OtherClusters } from './other-sites.ts';
 import { handoversDocument, originsDocument, readHandovers, readOrigins } from './saved.ts';
-
-const runStates: Readonly<Record<Handover['state'], RunState>> = {
-  running: 'running',
-  takingBack: 'cancelling',
-  interrupted: 'interrupted',
-  stopped: 'stopped',
-  done: 'done',
-  takenBack: 'cancelled',
-  abandoned: 'cancelled',
-};
 
 type Host = HandoverHost & PlanHost;
 
@@ -200,7 +189,7 @@ export class ServedHandovers implements EngineModule {
     for (const rival of this.#rivalsOf(choices, plan.legs)) await rival.control('abandon', person);
     const { kind, stream } = choices;
     const head = { id: randomId().slice(0, 16), kind, stream, person, startedAt: host.deps.clock.now() };
-    const run = new HandoverRun(host, newRecord(head, plan, order));
+    const run = new HandoverRun(host, newRecord(head, plan, order), true);
     this.#runs.set(head.id, run);
     const started = await run.start();
     if (started.ok) this.#list(run);
@@ -210,10 +199,7 @@ export class ServedHandovers implements EngineModule {
 
   #list(run: HandoverRun): void {
     const { id, kind, stream, person, startedAt } = run.record;
-    const status = () => ({
-      state: runStates[run.record.state],
-      progress: { done: run.record.step, of: run.record.steps.length },
-    });
+    const status = () => run.runner.status();
     const own = run.record.legs
       .flatMap(({ from, to }) => [from, to])
       .flatMap((end) => (end.cluster === null ? [end.stream] : []));

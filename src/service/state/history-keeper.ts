@@ -55,6 +55,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
     const history = this.#session;
     if (this.#earlier !== null) {
       history.failures.journal = { ...this.#journal, save: () => this.#saveBeforeSending() };
+      history.runs.save = () => this.#saveRuns();
       restoreHistory(history, this.#earlier, now);
       this.#earlier = null;
       this.#isRestored = true;
@@ -125,11 +126,16 @@ export class FileHistoryKeeper implements HistoryKeeper {
 
   /** A run is saved with its messages, or a crash would leave them without a way to resume. */
   #saveBeforeSending(): Promise<void> {
+    void this.#saveRuns();
+    return this.#journal.save();
+  }
+
+  #saveRuns(): Promise<void> {
     const { runs } = this.#session;
     const states = statesOf(runs.rows);
     if (states !== this.#runStates) this.#write(runsPart, null, savedRuns(runs));
     this.#runStates = states;
-    return this.#journal.save();
+    return this.#files.settled();
   }
 
   #saveEvacuation(run: EvacuationRun | null): void {

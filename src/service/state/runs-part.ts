@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { bulkCommand } from '#domain/actions/bulk/bulk.ts';
 import { accountId } from '#domain/base/ids.ts';
-import { isBulk, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '#domain/runs/run.ts';
+import { isBulk, isHandover, isJob, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '#domain/runs/run.ts';
 import type { SessionHistory } from '#engine/modules/history/module.ts';
 import type { RunsModule } from '#engine/modules/runs/module.ts';
 import { mebibyte, saved } from './history-format.ts';
@@ -33,6 +33,7 @@ const savedRun = v.object({
     v.object({ kind: v.literal('leaders'), server: v.nullable(server) }),
     v.object({ kind: v.literal('maintenance'), server: v.nullable(server), search: v.record(v.string(), v.string()) }),
     v.object({ kind: v.literal('streamingMove'), choices }),
+    v.object({ kind: v.literal('peerChange'), stream }),
     v.object({
       kind: v.literal('verification'),
       streams: v.pipe(v.array(stream), v.readonly()),
@@ -71,7 +72,9 @@ export const runsPart = { name: 'runs', maxBytes: 8 * mebibyte, head: v.null(), 
 export function* savedRuns(runs: RunsModule): Generator<SavedRun> {
   const all = [...runs.rows.values()].sort((a, b) => Number(a.byTenant) - Number(b.byTenant));
   for (const { id, task, state, account, person, byTenant, startedAt, progress } of all) {
-    if ('stream' in task || phaseOfRun({ state }) === 'over') continue;
+    if (phaseOfRun({ state }) === 'over' || isJob(task) || isHandover(task)) continue;
+    // One that has let go of its stream has nothing left to do.
+    if (task.kind === 'peerChange' && runs.holderOf(task.stream)?.id !== id) continue;
     const steps = isBulk(task) ? runs.stepsOf(id).flatMap(savedStep) : [];
     const kept = state === 'paused' || state === 'stopped' ? state : 'interrupted';
     yield { id, task, account, person, byTenant, startedAt, progress, steps, state: kept };
@@ -94,8 +97,9 @@ export function restoreRuns({ runs, maintenance }: SessionHistory, items: readon
       steps: isBulk(task)
         ? steps.map(([key, was]) => ({ command: bulkCommand(task, key), state: stepStates[was] }))
         : [],
+      holds: () => (task.kind === 'peerChange' ? [task.stream] : []),
       cancel: () => (task.kind === 'maintenance' ? maintenance.cancel(task) : undefined),
     };
-    if (!runs.find(task)) runs.add(head, driver, id);
+    runs.restore(head, driver, id);
   }
 }

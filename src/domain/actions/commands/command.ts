@@ -224,9 +224,9 @@ export interface Plan {
   readonly basis: PlanBasis;
   readonly effect: Effect;
   /** Absent if the change removes no stored message. Otherwise it is confirmed as a purge is, and needs that right. */
-  readonly removes?: Removal;
+  readonly removes?: Removal | undefined;
   /** The stream whose messages it removes, as it was then. A purge stops at its last sequence. */
-  readonly seen?: StreamIdentity;
+  readonly seen?: StreamIdentity | undefined;
   /** The consumers whose position the change can lose, other than those that it deletes or resets on purpose. */
   readonly losesPositions?: readonly ConsumerKey[];
   /** The request to send; `null` if it cannot be built. */

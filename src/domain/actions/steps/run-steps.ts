@@ -118,9 +118,8 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
     return stopped({ kind: 'refused', reason: 'planChanged' });
   // Only what the person has confirmed may be removed, whatever the new plan counts.
-  const { removes: _removes, seen: _seen, ...plan } = planned.value;
   const { removes, seen }: Partial<ConfirmedPlan> = step;
-  const ran = await port.run({ ...plan, ...(removes && { removes }), ...(seen && { seen }) });
+  const ran = await port.run({ ...planned.value, removes, seen });
   return ran.ok ? stepStateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
 }
 

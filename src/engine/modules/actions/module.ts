@@ -74,7 +74,15 @@ export class ActionsModule implements EngineModule {
   };
 
   update(): void {
+    const { modules, onError } = this.context;
     void this.#remembered?.restore();
+    for (const run of modules.get(RunsModule).restored()) {
+      const { task } = run;
+      if (task.kind === 'peerChange')
+        this.commands()
+          .then((commands) => commands?.resumePeerChange(run, task.stream))
+          .catch(onError);
+    }
   }
 
   /** Runs a plan, audited before and after. */
@@ -145,7 +153,8 @@ export class ActionsModule implements EngineModule {
         entries: () => log.certain,
         keep: (entry) => log.keep(entry),
       },
-      listRun: (head, driver) => void modules.get(RunsModule).add(head, driver),
+      listRun: (head, driver, id) => void modules.get(RunsModule).add(head, driver, id),
+      saveRuns: () => modules.get(RunsModule).save(),
       model: () => host.model,
       losses: {
         report: (loss) => modules.get(DiagnosisModule).reportLoss(loss),

@@ -1,11 +1,9 @@
 import type { FailureHost } from '#commands/deps.ts';
 import { allOpenConnections } from '#domain/cluster/model/client-list.ts';
-import { phaseOfRun } from '#domain/runs/run.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
 import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
-import { maxActiveRuns } from '#engine/modules/steps/module.ts';
 import { UsageModule } from '#engine/modules/usage/module.ts';
 
 /** What the commands need from the session's other modules to work on failed messages. */
@@ -23,7 +21,7 @@ export function failureHost({ modules, onChange, onError }: ModuleContext, isRes
       return listed.ok && !listed.value.isCut ? listed.value.clients : null;
     },
     runs: () => runs.rows,
-    hasRoomFor: (head) => runs.siblingsOf(head).filter((run) => phaseOfRun(run) === 'active').length < maxActiveRuns,
+    hasRoomFor: (head) => runs.hasRoomFor(head),
     listRun: (head, driver, id) => void runs.add(head, driver, id),
     onChange,
     onError,

@@ -14,6 +14,7 @@ import {
   type RunStep,
   type RunTask,
 } from '#domain/runs/run.ts';
+import { Runner, type RunKind } from '#domain/runs/runner.ts';
 import { randomId } from '#lib/random-id.ts';
 import { ok } from '#lib/result.ts';
 import type { OpHandlers } from '#engine/serving/op-server.ts';
@@ -24,6 +25,7 @@ import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSou
 const listedFor: DurationMs = 3_600_000;
 /** Of the provider, and of the tenants of each account. Those that are over make room first. */
 const maxRuns = 50;
+export const maxActiveRuns = 10;
 
 interface Entry {
   readonly head: RunHead;
@@ -37,8 +39,12 @@ interface Entry {
 export class RunsModule implements EngineModule {
   readonly #entries = new Map<string, Entry>();
   #rows: TopicRows<Run> = noRows;
+  /** Resolves once the unfinished runs are on disk, as far as it takes them. The service sets this. */
+  save = (): Promise<void> => Promise.resolve();
+  readonly #restored: string[] = [];
+  readonly #stopped = new AbortController();
 
-  constructor(private readonly context: Pick<ModuleContext, 'onChange'>) {}
+  constructor(private readonly context: Pick<ModuleContext, 'clock' | 'onChange' | 'onError'>) {}
 
   readonly topics = this.#topicsOf((run) => run);
 
@@ -89,6 +95,40 @@ export class RunsModule implements EngineModule {
       siblings.find((run) => phaseOfRun(run) === 'idle' && isBulk(run.task));
     if (oldest && siblings.length > maxRuns) this.#entries.delete(oldest.id);
     return id;
+  }
+
+  /** Lists a run that the service has left unfinished. */
+  restore(head: RunHead, driver: RunDriver, id: string): void {
+    if (!this.find(head.task)) this.#restored.push(this.add(head, driver, id));
+  }
+
+  /** Each of those once. */
+  restored(): readonly Run[] {
+    return this.#restored.splice(0).flatMap((id) => this.rows.get(id) ?? []);
+  }
+
+  /** A runner for this session, which is saved after each step. */
+  runnerFor(kind: RunKind): Runner {
+    const save = () => this.save().then(() => true);
+    return new Runner({ save, ...kind }, { clock: this.context.clock, signal: this.#stopped.signal });
+  }
+
+  /** Lists a run and starts it. Returns its id. */
+  start(head: RunHead, runner: Runner): string {
+    const { onChange, onError } = this.context;
+    const id = this.add(head, runner);
+    runner.start().catch(onError).finally(onChange);
+    onChange();
+    return id;
+  }
+
+  /** Whether fewer than {@link maxActiveRuns} of its siblings are active. */
+  hasRoomFor(head: RunHead): boolean {
+    return this.siblingsOf(head).filter((run) => phaseOfRun(run) === 'active').length < maxActiveRuns;
+  }
+
+  stop(): void {
+    this.#stopped.abort();
   }
 
   replace(id = ''): void {

@@ -12,9 +12,6 @@ import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { Sequence } from './sequence.ts';
 
-/** Of the provider, and of the tenants of each account. */
-export const maxActiveRuns = 10;
-
 /** Bulk actions and moves of leaders or replicas: confirmed actions that run one after another. */
 export class StepsModule implements EngineModule {
   constructor(private readonly context: ModuleContext) {}
@@ -39,7 +36,7 @@ export class StepsModule implements EngineModule {
     page: QueryingPage,
     resumes: string | null,
   ): Promise<Result<RunStart, OpError>> {
-    const { modules, clock, onChange } = this.context;
+    const { modules, clock } = this.context;
     if ((await modules.get(ActionsModule).commands()) === null) return notAvailable;
     const runs = modules.get(RunsModule);
     const asker: Asker = page.service ?? {};
@@ -51,15 +48,11 @@ export class StepsModule implements EngineModule {
       byTenant: tenant !== undefined,
       startedAt: clock.now(),
     };
-    const siblings = runs.siblingsOf(head);
-    const resumable = tenant ? siblings : [...runs.rows.values()];
+    const resumable = tenant ? runs.siblingsOf(head) : [...runs.rows.values()];
     const earlier = resumable.find((run) => run.id === resumes && run.task.kind === task.kind) ?? runs.find(task);
     if (earlier && (earlier.state === 'replaced' || phaseOfRun(earlier) === 'active')) return ok(err('taken'));
-    if (siblings.filter((run) => phaseOfRun(run) === 'active').length >= maxActiveRuns) return ok(err('tooMany'));
+    if (!runs.hasRoomFor(head)) return ok(err('tooMany'));
     runs.replace(earlier?.id);
-    const sequence = new Sequence(this.context, asker, steps);
-    const id = runs.add(head, sequence);
-    sequence.run(steps).catch(this.context.onError).finally(onChange);
-    return ok(ok(id));
+    return ok(ok(runs.start(head, new Sequence(this.context, asker, steps).runner)));
   }
 }

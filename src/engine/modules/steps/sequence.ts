@@ -3,15 +3,10 @@ import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isNotResponding } from '#domain/cluster/model/presence.ts';
-import {
-  isStepDone,
-  phaseOfRun,
-  type RunDriver,
-  type RunState,
-  type RunStatus,
-  type RunStep,
-} from '#domain/runs/run.ts';
+import { isStepDone, type RunStep } from '#domain/runs/run.ts';
+import type { Runner, StepOutcome } from '#domain/runs/runner.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
+import { RunsModule } from '#engine/modules/runs/module.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
@@ -22,9 +17,9 @@ import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
 const recheckDelay: DurationMs = 500;
 
 /** Runs confirmed steps while it monitors the cluster. */
-export class Sequence implements RunDriver {
-  readonly steps: RunStep[];
-  #state: RunState = 'running';
+export class Sequence {
+  readonly runner: Runner;
+  readonly #steps: RunStep[];
   #index = 0;
 
   constructor(
@@ -32,23 +27,16 @@ export class Sequence implements RunDriver {
     private readonly asker: Asker,
     steps: readonly AnyStep[],
   ) {
-    this.steps = steps.map(({ command }) => ({ command, state: { kind: 'waiting' } }));
+    this.#steps = steps.map(({ command }) => ({ command, state: { kind: 'waiting' } }));
+    this.runner = context.modules.get(RunsModule).runnerFor({
+      step: () => this.#run(steps),
+      steps: () => this.#steps,
+      progress: () => ({ done: this.#steps.filter(({ state }) => isStepDone(state)).length, of: steps.length }),
+      canPause: true,
+    });
   }
 
-  status(): RunStatus {
-    const done = this.steps.filter(({ state }) => isStepDone(state)).length;
-    return { state: this.#state, progress: { done, of: this.steps.length } };
-  }
-
-  readonly pause = (): void => {
-    this.#state = 'pausing';
-  };
-
-  readonly cancel = (): void => {
-    if (phaseOfRun({ state: this.#state }) === 'active') this.#state = 'cancelling';
-  };
-
-  async run(steps: readonly AnyStep[]): Promise<void> {
+  async #run(steps: readonly AnyStep[]): Promise<StepOutcome> {
     const { modules, clock } = this.context;
     const actions = modules.get(ActionsModule);
     const absent = this.#unresponsive();
@@ -59,40 +47,33 @@ export class Sequence implements RunDriver {
       pause: () => sleep(clock, recheckDelay),
       alarm: () => this.#alarm(absent),
     };
-    try {
-      await runSteps(steps, port, (index, state) => {
-        this.#index = index;
-        this.#change({ state });
-      });
-    } finally {
-      this.#state = this.#ending();
-    }
+    await runSteps(steps, port, (index, state) => {
+      this.#index = index;
+      this.#change({ state });
+    });
+    const left = this.#steps.find(({ state }) => !isStepDone(state))?.state;
+    if (left === undefined) return 'done';
+    // A step that went wrong must be seen, also if the run was about to end anyway.
+    return left.kind === 'stopped' && left.why.kind === 'called' ? 'more' : 'stopped';
   }
 
   async #send(actions: ActionsModule, plan: Plan, absent: readonly ServerName[]): Promise<Result<Outcome, OpError>> {
     if (this.asker.tenant?.admit?.() === false) return err({ code: 'tooMany' });
     this.#change({ outcome: 'pending' });
-    // The service saves its runs with each model, and so knows after a crash which step was under way.
     this.context.onChange();
+    // After a crash, the service then knows which step was under way.
+    await this.context.modules.get(RunsModule).save();
     const ran = await actions.run(plan, { signal: new AbortController().signal, sent: () => undefined }, this.asker);
     this.#change({ outcome: ran.ok ? ran.value.kind : 'aborted' });
     if (!ran.ok) return ran;
-    const isCalledOff = () => this.#state === 'cancelling' || this.#outage(absent) !== null;
+    const isCalledOff = () => this.runner.state === 'cancelling' || this.#outage(absent) !== null;
     return actions.use(async (commands) => ok(await commands.finishStep(plan, ran.value, isCalledOff, this.asker)));
   }
 
-  #ending(): RunState {
-    const left = this.steps.find(({ state }) => !isStepDone(state))?.state;
-    if (left === undefined) return 'done';
-    // A step that went wrong must be seen, also if the run was about to end anyway.
-    if (left.kind !== 'stopped' || left.why.kind !== 'called') return 'stopped';
-    return this.#state === 'pausing' ? 'paused' : 'cancelled';
-  }
-
   #alarm(absent: readonly ServerName[]): StopReason | null {
-    if (this.#state !== 'running') return { kind: 'called' };
+    if (this.runner.state !== 'running') return { kind: 'called' };
     const { grant } = this.context.modules.get(MaintenanceModule);
-    if (grant && this.steps[0]?.command.kind === 'streamMove') return { kind: 'maintenance', server: grant.server };
+    if (grant && this.#steps[0]?.command.kind === 'streamMove') return { kind: 'maintenance', server: grant.server };
     return this.#outage(absent);
   }
 
@@ -109,7 +90,7 @@ export class Sequence implements RunDriver {
   }
 
   #change(change: Partial<RunStep>): void {
-    const step = this.steps[this.#index];
-    if (step) this.steps[this.#index] = { ...step, ...change };
+    const step = this.#steps[this.#index];
+    if (step) this.#steps[this.#index] = { ...step, ...change };
   }
 }

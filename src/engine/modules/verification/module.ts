@@ -3,7 +3,7 @@ import { keepMapIdentity } from '#domain/base/equality.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { isOfStream } from '#domain/cluster/verification/comparison.ts';
-import { phaseOfRun, type RunStatus } from '#domain/runs/run.ts';
+import { phaseOfRun } from '#domain/runs/run.ts';
 import {
   defaultReadRate,
   isUnderWay,
@@ -17,7 +17,6 @@ import { atMostOne, noRows, type TopicRows } from '#engine/session/engine-view.t
 import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
 import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
-import { maxActiveRuns } from '#engine/modules/steps/module.ts';
 import { ComparisonsModule } from '#engine/modules/comparisons/module.ts';
 import { stepDownsOf } from './step-down.ts';
 
@@ -35,7 +34,6 @@ export class VerificationModule implements EngineModule {
   /** The streams that are being verified by moving their leader. */
   readonly movingLeaders = new Set<StreamKey>();
   readonly #attempts = new Map<StreamKey, VerificationAttempt>();
-  readonly #running = new Set<AbortController>();
 
   constructor(private readonly context: ModuleContext) {}
 
@@ -57,10 +55,6 @@ export class VerificationModule implements EngineModule {
   /** Only the streams of the tenant's model have rows. */
   forTenant(): TopicSource {
     return { topics: this.#topics() };
-  }
-
-  stop(): void {
-    for (const run of this.#running) run.abort();
   }
 
   async verify(stream: StreamKey, options: VerifyOptions): Promise<StreamVerification> {
@@ -95,45 +89,33 @@ export class VerificationModule implements EngineModule {
   }
 
   #start(task: VerificationTask, asker: Asker, resumes: string | null): RunStart {
-    const { modules, clock, onChange, onError } = this.context;
+    const { modules, clock } = this.context;
     const runs = modules.get(RunsModule);
     const { streams, movesLeaders } = task;
     const [first = null, other] = new Set(streams.map((stream) => streamPlace(stream).account));
     const { person = null, tenant } = asker;
     const account = tenant?.account ?? (other === undefined ? first : null);
     const head = { task, account, person, byTenant: tenant !== undefined, startedAt: clock.now() };
-    const siblings = runs.siblingsOf(head);
     if (streams.some((stream) => isUnderWay(this.#attempts.get(stream)))) return err('taken');
-    if (siblings.filter((run) => phaseOfRun(run) === 'active').length >= maxActiveRuns) return err('tooMany');
-    const earlier = (tenant ? siblings : [...runs.rows.values()]).find(({ id }) => id === resumes);
+    if (!runs.hasRoomFor(head)) return err('tooMany');
+    const earlier = (tenant ? runs.siblingsOf(head) : [...runs.rows.values()]).find(({ id }) => id === resumes);
     if (earlier?.task.kind === task.kind && phaseOfRun(earlier) === 'idle') runs.replace(earlier.id);
 
-    const control = new AbortController();
-    const { signal } = control;
     let done = 0;
-    const status = (): RunStatus => {
-      const progress = { done, of: streams.length };
-      if (this.#running.has(control)) return { progress, state: signal.aborted ? 'cancelling' : 'running' };
-      return { progress, state: done === streams.length ? 'done' : signal.aborted ? 'cancelled' : 'stopped' };
-    };
-    const run = async () => {
-      for (const stream of streams) {
-        await this.verify(stream, { ...asker, movesLeaders, signal, rate: defaultReadRate });
-        if (signal.aborted) return;
-        done += 1;
-      }
-    };
-    const end = () => {
-      this.#running.delete(control);
-      for (const stream of streams.slice(done)) this.#attempts.set(stream, cancelled);
-      onChange();
-    };
-    this.#running.add(control);
-    for (const stream of streams) this.#attempts.set(stream, { kind: 'waiting' });
-    const id = runs.add(head, { status, cancel: () => control.abort() });
-    run().catch(onError).finally(end);
-    onChange();
-    return ok(id);
+    const runner = runs.runnerFor({
+      step: async (signal) => {
+        const stream = streams[done];
+        if (stream) await this.verify(stream, { ...asker, movesLeaders, signal, rate: defaultReadRate });
+        if (stream && !signal.aborted) done += 1;
+        return done < streams.length ? 'more' : 'done';
+      },
+      progress: () => ({ done, of: streams.length }),
+      onStart: () => {
+        for (const stream of streams) this.#attempts.set(stream, { kind: 'waiting' });
+        return () => streams.slice(done).forEach((stream) => this.#attempts.set(stream, cancelled));
+      },
+    });
+    return ok(runs.start(head, runner));
   }
 
   #rowOf({ streams }: ClusterModel, stream: StreamKey): StreamVerification {

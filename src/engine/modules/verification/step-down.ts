@@ -10,9 +10,9 @@ export function stepDownsOf(context: ModuleContext, asker: Asker, stream: Stream
   return async (from: ServerName, to: ServerName): Promise<RefusalReason | null> => {
     const preferred = allServersSupport(context.model(), 'preferredLeader') ? to : null;
     const steps = [{ command: { kind: 'streamStepDown', stream, preferred }, from } as const];
-    const sequence = new Sequence(context, asker, steps);
-    await sequence.run(steps);
-    const state = sequence.steps[0]?.state;
+    const { runner } = new Sequence(context, asker, steps);
+    await runner.start();
+    const state = runner.steps[0]?.state;
     if (state?.kind !== 'stopped' || state.why.kind !== 'refused') return null;
     return state.why.reason === 'planChanged' ? null : state.why.reason;
   };

@@ -38,7 +38,7 @@ export default {
   open: 'Open',
   steps: 'All steps',
   copyingStep: 'Not in sync yet when the run stopped. Check the stream.',
-  interruptedStep: 'May have been done before the service stopped. Check before you resume.',
+  interruptedStep: 'May have been done before the service stopped.',
   notNow: 'That was not possible. Check the state of the run and try again.',
   trouble: {
     taken: 'Not started: the same run has already been started or resumed. See Runs.',

@@ -38,7 +38,7 @@ export default {
   open: '打开',
   steps: '全部步骤',
   copyingStep: '任务停止时尚未同步。请检查该流。',
-  interruptedStep: '可能已在服务停止前执行。继续之前请先检查。',
+  interruptedStep: '可能已在服务停止前执行。',
   notNow: '无法执行。请检查任务状态后重试。',
   trouble: {
     taken: '未开始：相同的任务已被开始或继续。请查看“任务”。',

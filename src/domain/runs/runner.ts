@@ -1,0 +1,173 @@
+import type { Clock } from '#domain/base/clock.ts';
+import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { sleep } from '#lib/waiting.ts';
+import { phaseOfRun, type RunDriver, type RunState, type RunStatus, type RunStep } from './run.ts';
+
+/** `more`: something is left, be it because the step was cut short. `stopped`: by a problem. */
+export type StepOutcome = 'more' | 'done' | 'stopped';
+
+export type ActiveState = 'running' | 'cancelling';
+
+/** What a kind of run supplies. A step may be begun any number of times, and so looks before it changes anything. */
+export interface RunKind {
+  /** Takes the next step. The signal aborts when the run is paused or cancelled, and when the session ends. */
+  readonly step: (signal: AbortSignal) => Promise<StepOutcome>;
+  /** What cancelling has to do. `more`: further steps take the run back. */
+  readonly undo?: ((signal: AbortSignal) => Promise<StepOutcome>) | undefined;
+  readonly progress: () => RunStatus['progress'];
+  readonly steps?: () => readonly RunStep[];
+  readonly canPause?: boolean;
+  /** The streams that it has to itself while it is active, or has something to put back. */
+  readonly holds?: () => readonly StreamKey[];
+  /** Called after each step. Resolves with whether the run may go on. */
+  readonly save?: () => Promise<boolean>;
+  /** Called before a problem stops the run. */
+  readonly onStop?: (signal: AbortSignal) => Promise<void>;
+  /** Whether it has left something changed that was meant to be so only for the time being. */
+  readonly isOwing?: () => boolean;
+  /** Tries to put that back. Resolves with the state in which the run can go on, if it can. */
+  readonly putBack?: (signal: AbortSignal) => Promise<ActiveState | null>;
+  readonly onState?: (state: RunState) => void;
+  /** Called when steps begin to be taken. Returns what to call when they end. */
+  readonly onStart?: (person: string | undefined) => () => void;
+}
+
+/** How soon a stopped run that owes something tries again (ms). */
+const retryPeriod: DurationMs = 3000;
+
+/** Owns the life cycle of a run. See docs/internals/interlock.md. */
+export class Runner implements RunDriver {
+  /** Settles once it has nothing left to do by itself. It rejects for a bug. */
+  ended: Promise<void> = Promise.resolve();
+  #state: RunState;
+  #interrupt = new AbortController();
+  #signal: AbortSignal;
+
+  /** `host.signal`: aborted when the session ends. `state`: the one that was saved. */
+  constructor(
+    private readonly kind: RunKind,
+    private readonly host: { readonly clock: Pick<Clock, 'after'>; readonly signal: AbortSignal },
+    state: RunState = 'running',
+  ) {
+    this.#state = state;
+    this.#signal = AbortSignal.any([host.signal, this.#interrupt.signal]);
+  }
+
+  get state(): RunState {
+    return this.#isActive() && this.host.signal.aborted ? 'interrupted' : this.#state;
+  }
+
+  /** That of the step under way, or of the first. */
+  get signal(): AbortSignal {
+    return this.#signal;
+  }
+
+  get steps(): readonly RunStep[] {
+    return this.kind.steps?.() ?? [];
+  }
+
+  get pause(): (() => void) | undefined {
+    return this.kind.canPause && this.#state === 'running' ? () => this.#halt('pausing') : undefined;
+  }
+
+  /** A run that is idle is given up as it is. */
+  readonly cancel = (): void => {
+    if (phaseOfRun(this) !== 'over' && this.#state !== 'cancelling')
+      this.#halt(this.#isActive() ? 'cancelling' : 'cancelled');
+  };
+
+  readonly holds = (): readonly StreamKey[] => (this.#isActive() || this.#isOwing() ? (this.kind.holds?.() ?? []) : []);
+
+  status(): RunStatus {
+    return { state: this.state, progress: this.kind.progress() };
+  }
+
+  /** Goes on from its state, or from this one. */
+  start(person?: string, state?: ActiveState): Promise<void> {
+    if (state) this.#become(state);
+    return (this.ended = this.#drive(person));
+  }
+
+  /** Ends what an idle run tries by itself, so that a person can decide. */
+  async settle(): Promise<void> {
+    if (this.#isActive()) return;
+    this.#interrupt.abort();
+    await this.ended.catch(() => undefined);
+  }
+
+  async #drive(first: string | undefined): Promise<void> {
+    for (let person = first; ; person = undefined) {
+      if (this.#isActive()) {
+        const onEnd = this.kind.onStart?.(person);
+        await this.#takeSteps().finally(onEnd);
+      }
+      const next = await this.#putBack();
+      if (next === null) return;
+      this.#become(next);
+    }
+  }
+
+  async #takeSteps(): Promise<void> {
+    try {
+      while (this.state === 'running' || (this.state === 'cancelling' && this.kind.undo)) await this.#takeStep();
+      if (this.state === 'pausing') this.#become('paused');
+      if (this.state === 'cancelling') this.#become('cancelled');
+    } catch (error) {
+      this.#become('stopped');
+      await this.kind.save?.();
+      throw error;
+    }
+  }
+
+  async #takeStep(): Promise<void> {
+    const { step, undo, save, onStop } = this.kind;
+    const isUndoing = this.#state === 'cancelling';
+    const isCutShort = () =>
+      this.host.signal.aborted || (!isUndoing && undo !== undefined && this.#state === 'cancelling');
+    const outcome = await (isUndoing && undo ? undo : step)(this.#freshSignal());
+    if (isCutShort()) return;
+    if (outcome === 'done') this.#become(isUndoing ? 'cancelled' : 'done');
+    if (outcome === 'more' && isUndoing) this.#become('running');
+    if (outcome !== 'stopped' && ((await save?.()) !== false || !this.#isActive())) return;
+    await onStop?.(this.#freshSignal());
+    if (isCutShort()) return;
+    this.#become('stopped');
+    await save?.();
+  }
+
+  async #putBack(): Promise<ActiveState | null> {
+    const signal = this.#freshSignal();
+    const isWanted = () => this.#isOwing() && !signal.aborted;
+    while (isWanted()) {
+      await sleep(this.host.clock, retryPeriod, signal);
+      const next = isWanted() ? await this.kind.putBack?.(signal) : null;
+      if (next && !signal.aborted) return next;
+    }
+    return null;
+  }
+
+  #freshSignal(): AbortSignal {
+    if (!this.#interrupt.signal.aborted) return this.#signal;
+    this.#interrupt = new AbortController();
+    return (this.#signal = AbortSignal.any([this.host.signal, this.#interrupt.signal]));
+  }
+
+  #isActive(): boolean {
+    return phaseOfRun({ state: this.#state }) === 'active';
+  }
+
+  #isOwing(): boolean {
+    return phaseOfRun({ state: this.#state }) === 'idle' && this.kind.isOwing?.() === true;
+  }
+
+  #halt(state: RunState): void {
+    this.#become(state);
+    this.#interrupt.abort();
+  }
+
+  #become(state: RunState): void {
+    this.#state = state;
+    this.kind.onState?.(state);
+  }
+}
