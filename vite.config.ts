@@ -62,7 +62,9 @@ export default defineConfig({
     format: 'es',
     plugins: () => [licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
     rolldownOptions: {
-      output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting: { groups: [first] } },
+      optimization: { inlineConst: true },
+      // Unlike a document's scripts, a worker's would keep the bundler's annotations.
+      output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting: { groups: [first] }, comments: false },
     },
   },
   build: {
