@@ -13,6 +13,7 @@ import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { rangeScanner } from '#commands/messages/range-scanner.ts';
 import { mayCloseLink } from '#commands/messages/request-message.ts';
+import { leaderReadMessages } from '#commands/messages/scan-forward.ts';
 import { sequenceAt } from '#commands/messages/sequence-at.ts';
 import { streamFacts } from '#commands/messages/stream-facts.ts';
 import { readingTime } from './content-index.ts';
@@ -23,8 +24,6 @@ const maxSearched = { fromLeader: 20_000, direct: 200_000, bytes: 128 * 1024 * 1
 
 /** What a stream has stored during a longer pause is more than a moment's reading (ms). */
 const maxPause: DurationMs = 60_000;
-
-const never = new AbortController().signal;
 
 /** Searches what a stream has stored since some messages failed for the copies that another page or service has sent. */
 export class CopySearch {
@@ -79,7 +78,8 @@ export class CopySearch {
       next = add(message.seq, 1);
       return true;
     };
-    const scan = rangeScanner(deps, { stream, from: next, to, filter: '' }, never);
+    // A person is waiting, and a busy leader takes about as long for many requests as for a few.
+    const scan = rangeScanner(deps, { stream, from: next, to, filter: '' }, deps.signal, leaderReadMessages);
     const until = deps.clock.now() + readingTime;
     while (compare(next, to) <= 0 && deps.clock.now() <= until) {
       const read = await scan(next, Infinity, facts.value, take);
@@ -98,7 +98,7 @@ export class CopySearch {
   async #start(deps: PipelineDeps, { allowDirect, messages, bytes, lastSeq }: StreamFacts): Queried<Count> {
     const { stream, failures } = this;
     const earliest = failures.reduce((first, { time }) => Math.min(first, time ?? 0), Infinity);
-    const since = await sequenceAt(deps, { stream, time: serverMs(Math.max(earliest - maxClockSkew, 0)) }, never);
+    const since = await sequenceAt(deps, { stream, time: serverMs(Math.max(earliest - maxClockSkew, 0)) }, deps.signal);
     if (!since.ok) return since;
     const bySize = Math.ceil((maxSearched.bytes * approximate(messages)) / Math.max(approximate(bytes), 1));
     const maxMessages = Math.min(allowDirect ? maxSearched.direct : maxSearched.fromLeader, bySize);

@@ -28,7 +28,12 @@ export type RangeScanner = (
 ) => Queried<RangeScan>;
 
 /** For one step. It asks for batches from any replica for as long as that works, and then the leader. */
-export function rangeScanner(deps: PipelineDeps, { stream, to, filter }: RangeArgs, signal: AbortSignal): RangeScanner {
+export function rangeScanner(
+  deps: PipelineDeps,
+  { stream, to, filter }: RangeArgs,
+  signal: AbortSignal,
+  parallel?: number,
+): RangeScanner {
   const place = streamPlace(stream);
   let asksReplicas = true;
   return async (from, maxMessages, state, offer) => {
@@ -56,7 +61,7 @@ export function rangeScanner(deps: PipelineDeps, { stream, to, filter }: RangeAr
     // A replica may lag, so only the leader can say that there are no more messages.
     if (batch.next !== from || messages.length > 0) return ok({ messages, more: true, isFromReplica: true });
     asksReplicas = false;
-    return scanLeader(deps, place, { ...scan, maxMessages: Math.min(left, leaderReadMessages) }, signal);
+    return scanLeader(deps, place, { ...scan, maxMessages: Math.min(left, leaderReadMessages), parallel }, signal);
   };
 }
 

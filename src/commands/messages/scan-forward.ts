@@ -23,6 +23,8 @@ export interface ScanRequest {
   readonly maxMessages: number;
   /** The scan stops after this many body bytes. */
   readonly maxBytes: number;
+  /** Concurrent requests to the leader. Default: few, because it has its applications to serve. */
+  readonly parallel?: number | undefined;
 }
 
 export interface ScanResult {
@@ -43,8 +45,6 @@ const quietMs = 1000;
 const batchDeadline = 5000;
 /** How long to skip replicas after a batch request to them failed (ms). */
 const directGetBackoffMs = 60_000;
-/** Concurrent requests to the leader. */
-const parallel = 8;
 
 const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>();
 
@@ -118,7 +118,7 @@ export async function scanLeader(
   scan: ScanRequest,
   signal: AbortSignal,
 ): Queried<ScanResult> {
-  const { from, filter, maxMessages, maxBytes } = scan;
+  const { from, filter, maxMessages, maxBytes, parallel = 8 } = scan;
   const found: StoredMessage[] = [];
   let bytes = 0;
   let next: Count = from;

@@ -70,6 +70,9 @@ export class Conversion {
 
   /** Adds 30 MB that no consumer takes, so that a copy takes a while. */
   async addBallast(): Promise<void> {
+    // Beside a limit, the plan would take the traffic to be of the ballast's size, and refuse to pause the consumers.
+    this.#config = { ...this.#config, max_bytes: -1 };
+    await ask(this.#clients[0]!, `STREAM.UPDATE.${this.name}`, this.#config);
     const body = randomBytes(100_000);
     for (let count = 0; count < 300; count += 1)
       await jetstream(this.#clients[0]!).publish(`${this.traffic.prefix}.none`, body);
