@@ -234,11 +234,12 @@ describe('a stream that is being converted', () => {
     ['another edit', edit({ max_msgs: 600, description: 'new' }), false],
     ['a higher limit', edit({ max_msgs: 600 }), true],
     ['the removal of a limit', edit({ max_msgs: -1 }), true],
+    ['a step-down, while it is stopped', { kind: 'streamStepDown', stream, preferred: null }, true],
     ['its deletion', { kind: 'streamDelete', stream }, false],
   ])('allows %s (%#) only if the copy stays true', async (_, command, isAllowed) => {
     const converting = new Set([stream]);
     const session = await commandSession((deps) =>
-      createCommands({ ...deps, runOn: (key) => (converting.has(key) ? 'convert' : undefined) }),
+      createCommands({ ...deps, runOn: (key) => (converting.has(key) ? { state: 'stopped' } : undefined) }),
     );
     session.stream.config = limited;
     const allowed = { kind: 'allowed' };

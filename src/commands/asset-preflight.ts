@@ -27,6 +27,7 @@ import { readStreamConfig } from '#domain/config/stream/wire.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { isRefusal } from '#collect/jetstream/errors.ts';
 import { ok } from '#lib/result.ts';
+import { consumerInfoReply } from '#wire/ops/consumer-info.ts';
 import { headOf, messageHeadReply, type SequencedMessageHead } from '#wire/ops/message-head.ts';
 import { matchingReply, streamInfoReply } from '#wire/ops/stream-info.ts';
 import { findConsumer } from './account/account.ts';
@@ -107,7 +108,11 @@ function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamE
 
 async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config: string): Promise<PreflightResult> {
   const place = streamPlace(consumerPlace(key).stream);
-  const [info, found] = await Promise.all([streamClient(deps, place).find(streamInfoReply), findConsumer(deps, key)]);
+  const client = streamClient(deps, place);
+  const [info, found] = await Promise.all([
+    client.find(streamInfoReply),
+    client.peekConsumer(consumerPlace(key).name, consumerInfoReply),
+  ]);
   const model = deps.model();
   if (!info.ok) return noPreflightResult;
   if (info.value === null) return { kind: 'streamGone' };

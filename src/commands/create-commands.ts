@@ -38,8 +38,7 @@ export type Commands = ReturnType<typeof createCommands>;
 export function createCommands(given: CommandDeps) {
   const senders = new AccountConnections(given);
   const peerChanges = new PeerChanges();
-  const runOn = (stream: StreamKey) => (peerChanges.holds(stream) ? 'peerChange' : given.runOn?.(stream));
-  const whole: RunDeps = { ...given, senders, peerChanges, runOn };
+  const whole: RunDeps = { ...given, senders, peerChanges };
   const pipelineOf = tenantPipelines(whole);
   const catchUp = new AuditCatchUp(whole);
   const pipelineFor = ({ service }: QueryingPage) => actingFor(pipelineOf(service?.tenant), service?.person);

@@ -11,7 +11,7 @@ import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { UserPermissions } from '#domain/replies/servers.ts';
-import type { Run, RunDriver, RunHead, RunTask } from '#domain/runs/run.ts';
+import type { Run, RunDriver, RunHead } from '#domain/runs/run.ts';
 import type { AccountSignIn } from '#domain/session/access/identity.ts';
 import type { AccessLevel } from '#domain/session/access/levels.ts';
 import type { Result } from '#lib/result.ts';
@@ -54,8 +54,8 @@ export interface CommandDeps {
   };
   /** A failed message that is published again by hand is noted here. */
   readonly failures?: () => FailureLedger;
-  /** The kind of the run that has the stream to itself. */
-  readonly runOn?: ((stream: StreamKey) => RunTask['kind'] | undefined) | undefined;
+  /** The run that has the stream to itself. */
+  readonly runOn?: ((stream: StreamKey) => Pick<Run, 'state'> | undefined) | undefined;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

@@ -8,16 +8,13 @@ import { runAction } from './run-action.ts';
 
 /** Runs the full action pipeline except for the peer-change lock, which the evacuation driver already holds. */
 export async function runWithLockHeld(
-  given: RunDeps,
+  deps: RunDeps,
   command: Command,
   isCancelled: () => boolean = () => false,
 ): Promise<Outcome> {
-  // An earlier move of its own may still be followed.
-  const runOn = (stream: StreamKey) => (given.runOn?.(stream) === 'peerChange' ? undefined : given.runOn?.(stream));
-  const deps: RunDeps = { ...given, runOn, exclusively: (run) => run() };
   const plan = asStepOfRun(await planUnattended(deps, command));
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
-  return runAction(deps, plan, { isCalledOff: isCancelled });
+  return runAction({ ...deps, exclusively: (run) => run() }, plan, { isCalledOff: isCancelled });
 }
 
 /**

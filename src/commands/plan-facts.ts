@@ -3,13 +3,14 @@ import type { Command } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
 import { acksRefusal, mayLoseAcks, streamExposedBy } from '#domain/actions/rules/lost-acks.ts';
 import { consumerPlace, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { phaseOfRun } from '#domain/runs/run.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { accountLimits } from './account/account.ts';
 import type { PipelineDeps } from './deps.ts';
 import { listConsumerStates, readStored } from './stored-messages.ts';
 
-type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'isHeldByRun'>;
+type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'run'>;
 
 /** Reads what only a plan needs. The pre-flight, in contrast, is also repeated while the outcome is verified. */
 export async function readPlanFacts(
@@ -27,9 +28,10 @@ export async function readPlanFacts(
     isReachable && command.kind === 'streamScale' ? accountLimits(deps, streamPlace(command.stream)) : null,
   ]);
   const stream = 'consumer' in command ? consumerPlace(command.consumer).stream : 'stream' in command && command.stream;
+  const holder = stream === false ? undefined : deps.runOn?.(stream);
   return {
     stored,
-    isHeldByRun: stream !== false && deps.runOn?.(stream) !== undefined,
+    run: holder && phaseOfRun(holder),
     ...(consumers !== null && { listedConsumers: consumers.ok ? consumers.value : null }),
     ...(limits?.ok === true && { accountLimits: limits.value }),
   };

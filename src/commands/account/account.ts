@@ -57,6 +57,11 @@ export async function consumerDetail(
   { consumer }: Args<'consumerDetail'>,
 ): Queried<ConsumerInfoResult> {
   const found = await findConsumer(deps, consumer);
-  if (!found.ok) return found;
+  const { stream, name } = consumerPlace(consumer);
+  // Not every user may ask the meta leader.
+  if (!found.ok)
+    return found.error.kind === 'denied'
+      ? streamClient(deps, streamPlace(stream)).consumerInfo(name, consumerInfoReply)
+      : found;
   return found.value === null ? err(notFound('consumer')) : ok(found.value);
 }

@@ -114,7 +114,7 @@ export class Courier {
   }
 
   async report(): Queried<CourierReport> {
-    const info = await streamClient(this.deps, this.#place).findConsumer(this.#name, consumerInfoReply);
+    const info = await streamClient(this.deps, this.#place).peekConsumer(this.#name, consumerInfoReply);
     if (!info.ok) return info;
     if (info.value === null) return ok('missing');
     const { delivered, ackPending } = info.value.facts;

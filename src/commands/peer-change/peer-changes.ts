@@ -1,10 +1,12 @@
 import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { accountInKey, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { withRealSettings } from '#domain/config/stream/temporary.ts';
 import { phaseOfRun, type Run } from '#domain/runs/run.ts';
 import { Runner, type RunKind } from '#domain/runs/runner.ts';
 import { waitUntil } from '#lib/waiting.ts';
-import { streamReply } from '#wire/ops/change.ts';
+import { streamDetailReply } from '#wire/ops/stream-detail.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { asRun } from '#commands/interlock/interlock.ts';
 import { streamClient } from '#commands/stream-client.ts';
@@ -26,7 +28,9 @@ class PeerChangeRun {
   outcome: Outcome | null = null;
   /** The stream may have temporary settings. */
   isOwing = false;
-  isListed = false;
+  /** An earlier session has begun it, and has not said whether it needed any. */
+  isResumed = false;
+  #isListed = false;
 
   constructor(
     private readonly deps: PipelineDeps,
@@ -45,7 +49,7 @@ class PeerChangeRun {
       isOwing: () => this.isOwing,
       putBack: (signal) => this.putBack(signal).then(() => null),
       progress: () => ({ done: Number(this.runner.state === 'done'), of: 1 }),
-      holds: () => (stream !== null && this.isListed ? [stream] : []),
+      holds: () => (stream !== null && this.isOwing ? [stream] : []),
       steps: () => {
         const { outcome } = this;
         const isOpen = outcome === null || this.runner.state === 'running';
@@ -58,8 +62,8 @@ class PeerChangeRun {
   /** Everybody then sees that Conclave is still at work and how it ends, and a page asks before it is closed. */
   list(earlier?: Run): void {
     const { deps, stream } = this;
-    if (this.isListed || stream === null) return;
-    this.isListed = true;
+    if (this.#isListed || stream === null) return;
+    this.#isListed = true;
     const {
       person = deps.audit.actor().person ?? null,
       byTenant = deps.tenant !== undefined,
@@ -80,9 +84,10 @@ class PeerChangeRun {
     const { deps, stream } = this;
     if (!this.isOwing || stream === null) return true;
     const progress = { signal, tell: () => undefined, isCalledOff: () => false };
-    const found = await streamClient(deps, streamPlace(stream)).find(streamReply);
-    const isGone = found.ok && found.value === null;
-    this.isOwing = !isGone && !(await setBack({ deps: asRun(deps), stream, progress }, true));
+    const found = await streamClient(deps, streamPlace(stream)).find(streamDetailReply);
+    const isPlain = (config: StreamConfig) => this.isResumed && withRealSettings(config) === config;
+    const isNeedless = found.ok && (found.value === null || isPlain(found.value.config));
+    this.isOwing = !isNeedless && !(await setBack({ deps: asRun(deps), stream, progress }, true));
     if (!this.isOwing && this.outcome?.kind === 'notVerified') this.outcome = notCompared;
     return !this.isOwing;
   }
@@ -96,23 +101,13 @@ export class PeerChanges {
   /** The latest change of each stream or, under `null`, of a whole server. */
   readonly #latest = new Map<StreamKey | null, PeerChangeRun>();
 
-  holds(stream: StreamKey): boolean {
-    return this.#latest.get(stream)?.runner.holds().includes(stream) === true;
-  }
-
   /** `plan`: the engine's own. */
   run(deps: PipelineDeps, plan: Plan, confirmed: ConfirmedPlan, isCalledOff = () => false): Promise<Outcome> {
     const { command } = plan;
     const stream = streamOf(command);
     const isCancellation = command.kind === 'streamCancelMove';
     // The steps of a detour rely on each other, also while the stream looks as if nothing were going on.
-    if (
-      !isCancellation &&
-      command.kind !== 'streamPeerRemove' &&
-      stream &&
-      this.holds(stream) &&
-      this.#latest.get(stream)?.isOwing
-    )
+    if (!isCancellation && command.kind !== 'streamPeerRemove' && this.#latest.get(stream)?.runner.holds().length)
       return Promise.resolve({ kind: 'aborted', reason: 'heldByRun' });
     return new Promise((resolve, reject) => {
       const tell = (outcome: Outcome) => {
@@ -140,6 +135,7 @@ export class PeerChanges {
       (await run.putBack(signal)) ? notCompared : { kind: 'notVerified', reason: 'settingsLeft' };
     const run = new PeerChangeRun(deps, stream, { kind: 'streamUpdate', stream, config: '' }, work);
     run.isOwing = true;
+    run.isResumed = true;
     run.list(earlier);
     this.#latest.set(stream, run);
     return run.runner.start();

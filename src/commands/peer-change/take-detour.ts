@@ -4,10 +4,13 @@
  * that is safe. They are noted in the stream's metadata, so a finding says what is left if a page is closed first.
  */
 import type { Command, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal } from '#domain/actions/commands/refusal.ts';
 import { changesPeers, verifyDeadlineOf } from '#domain/actions/rules/actions.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import { uncounted } from '#domain/config/removal/removal.ts';
 import { withLimitsRetention, withRealSettings } from '#domain/config/stream/temporary.ts';
+import { sleep } from '#lib/waiting.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { admitAction } from '#commands/interlock/action.ts';
 import { runAudited } from '#commands/interlock/audited.ts';
@@ -23,6 +26,8 @@ import { editOf, afterChange } from './stream-edit.ts';
 
 /** How often to try setting the stream back. A busy stream can change between a plan and its check. */
 const maxAttempts = 5;
+/** The runner tries for as long as it takes, and each request has an entry in the audit log (ms). */
+const latePause: DurationMs = 60_000;
 const notSent: Outcome = { kind: 'aborted', reason: 'configUnread' };
 
 interface Journey {
@@ -92,16 +97,19 @@ export async function setBack(journey: Journey, isLate = false): Promise<boolean
     isRequested = true;
     const outcome = await step(always, edit);
     if (outcome.kind === 'verified') return true;
-    if (outcome.kind === 'failed') return false;
+    if (isLate) await sleep(deps.clock, latePause, progress.signal);
+    if (outcome.kind === 'failed' || isLate) return false;
   }
   return false;
 }
 
 async function step({ deps, progress }: Journey, command: Command): Promise<Outcome> {
   const plan = await planUnattended(deps, command);
+  if (plan.permit.kind === 'refused' && !isTransientRefusal(plan.permit.reason))
+    return { kind: 'aborted', reason: plan.permit.reason };
   // Interest retention removes what has been acknowledged meanwhile, as it would have without the detour.
   const confirmed = { ...plan, removes: uncounted };
-  // The check before sending waits out a refusal that an election has caused, and returns any other.
+  // The check before sending waits out a refusal that an election has caused.
   return runAudited(deps, plan, (audited) =>
     changesPeers(command, plan.effect)
       ? changeDirectly(audited, confirmed, progress)

@@ -1,3 +1,4 @@
+import { uncounted } from '#domain/config/removal/removal.ts';
 import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
 import type { Command, Outcome } from '#domain/actions/commands/command.ts';
 import { stopsCopy, unswitched } from '#domain/streaming/move/hindrances.ts';
@@ -84,8 +85,12 @@ export class Mover {
       await deps.read(rereadScopeOf(command));
       plan = await planNow(deps, command);
     }
+    // The channel's own limits apply, and its messages go on ageing.
+    const confirmed = { ...plan, removes: uncounted };
     // Only what may be sent is recorded, or a long election would fill the audit log.
-    return plan.permit.kind === 'refused' ? { kind: 'aborted', reason: plan.permit.reason } : runAction(deps, plan);
+    return plan.permit.kind === 'refused'
+      ? { kind: 'aborted', reason: plan.permit.reason }
+      : runAction(deps, plan, { confirmed });
   }
 
   async #start(choices: MoveChoices, person: string | undefined): Promise<MoveRefusal | null> {

@@ -96,6 +96,17 @@ it('tries nothing more once it is given up, or its session ends', async () => {
   }
 });
 
+it('lets a person decide who asks while its stop is being saved', async () => {
+  const saved = Promise.withResolvers<boolean>();
+  const owing = { isOwing: () => true, putBack: () => Promise.resolve(null) };
+  const { clock, runner } = started({ step: () => Promise.resolve('stopped'), save: () => saved.promise, ...owing });
+  await clock.advance(0);
+  const settled = runner.settle();
+  saved.resolve(true);
+  await settled;
+  expect(runner.state).toBe('stopped');
+});
+
 it('is interrupted by the end of its session, and saves nothing afterwards', async () => {
   const { clock, log, runner, session } = started();
   session.abort();

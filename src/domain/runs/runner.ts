@@ -43,6 +43,8 @@ export class Runner implements RunDriver {
   #state: RunState;
   #interrupt = new AbortController();
   #signal: AbortSignal;
+  /** A person is about to decide how it goes on. */
+  #isSettling = false;
 
   /** `host.signal`: aborted when the session ends. `state`: the one that was saved. */
   constructor(
@@ -85,6 +87,7 @@ export class Runner implements RunDriver {
 
   /** Goes on from its state, or from this one. */
   start(person?: string, state?: ActiveState): Promise<void> {
+    this.#isSettling = false;
     if (state) this.#become(state);
     return (this.ended = this.#drive(person));
   }
@@ -92,6 +95,7 @@ export class Runner implements RunDriver {
   /** Ends what an idle run tries by itself, so that a person can decide. */
   async settle(): Promise<void> {
     if (this.#isActive()) return;
+    this.#isSettling = true;
     this.#interrupt.abort();
     await this.ended.catch(() => undefined);
   }
@@ -138,7 +142,7 @@ export class Runner implements RunDriver {
 
   async #putBack(): Promise<ActiveState | null> {
     const signal = this.#freshSignal();
-    const isWanted = () => this.#isOwing() && !signal.aborted;
+    const isWanted = () => this.#isOwing() && !this.#isSettling && !signal.aborted;
     while (isWanted()) {
       await sleep(this.host.clock, retryPeriod, signal);
       const next = isWanted() ? await this.kind.putBack?.(signal) : null;

@@ -73,8 +73,8 @@ export function* savedRuns(runs: RunsModule): Generator<SavedRun> {
   const all = [...runs.rows.values()].sort((a, b) => Number(a.byTenant) - Number(b.byTenant));
   for (const { id, task, state, account, person, byTenant, startedAt, progress } of all) {
     if (phaseOfRun({ state }) === 'over' || isJob(task) || isHandover(task)) continue;
-    // One that has let go of its stream has nothing left to do.
-    if (task.kind === 'peerChange' && runs.holderOf(task.stream)?.id !== id) continue;
+    // One that has stopped and has nothing to put back cannot be resumed.
+    if (task.kind === 'peerChange' && state === 'stopped' && runs.holderOf(task.stream)?.id !== id) continue;
     const steps = isBulk(task) ? runs.stepsOf(id).flatMap(savedStep) : [];
     const kept = state === 'paused' || state === 'stopped' ? state : 'interrupted';
     yield { id, task, account, person, byTenant, startedAt, progress, steps, state: kept };

@@ -28,8 +28,8 @@ export interface PermitContext {
   readonly stored?: ReadonlyMap<StreamKey, StoredMessages | null>;
   /** The stream's consumers, if the command can cost them outstanding acks. `null`: they could not be read. */
   readonly listedConsumers?: readonly ConsumerInterest[] | null;
-  /** Whether a run has the command's stream to itself. */
-  readonly isHeldByRun?: boolean;
+  /** The phase of the run that has the command's stream to itself. */
+  readonly run?: 'active' | 'idle' | 'over' | undefined;
   /** In the check before sending: the stream as it was confirmed. */
   readonly seen?: StreamIdentity | undefined;
   /** Read for a change of the replica count. */

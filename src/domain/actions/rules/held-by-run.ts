@@ -6,11 +6,14 @@ import type { Command, Plan } from '#domain/actions/commands/command.ts';
 
 /** A run that is stuck can need these. */
 const remedies: readonly Command['kind'][] = ['streamPeerRemove', 'streamCancelMove'];
+/** One that has stopped asks for these, and looks at the replicas again when it goes on. */
+const repairs: readonly Command['kind'][] = ['streamStepDown', 'consumerStepDown', 'streamMove'];
 const limits = ['maxMsgs', 'maxBytes', 'maxAge', 'maxMsgsPerSubject', 'maxMsgSize', 'maxConsumers'] as const;
 
 /** A run looks at its streams at certain moments only, so a change in between could be lost, or bring messages back. */
-export function withRun(plan: Plan, _model: ClusterModel, { isHeldByRun, preflight }: PermitContext): Plan {
-  if (isHeldByRun !== true || plan.permit.kind === 'refused' || remedies.includes(plan.command.kind)) return plan;
+export function withRun(plan: Plan, _model: ClusterModel, { run, preflight }: PermitContext): Plan {
+  const isRemedy = remedies.includes(plan.command.kind) || (run === 'idle' && repairs.includes(plan.command.kind));
+  if (run === undefined || plan.permit.kind === 'refused' || isRemedy) return plan;
   const edit = preflight?.kind === 'streamAgainst' ? preflight.edit : undefined;
   return edit && onlyRaisesLimits(edit) ? plan : { ...plan, permit: { kind: 'refused', reason: 'heldByRun' } };
 }

@@ -24,7 +24,7 @@ export type SequenceStepState =
   /** The service takes no more actions from this account for now. */
   | { readonly kind: 'rateLimited' }
   | { readonly kind: 'verified'; readonly leader: ServerName | null }
-  /** Another server is already the leader. */
+  /** Another server is already the leader, or nothing is left to purge. */
   | { readonly kind: 'skipped' }
   | { readonly kind: 'stopped'; readonly why: StopReason };
 
@@ -114,13 +114,19 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   const from =
     'from' in step ? step.from : 'basis' in step && step.command.kind === 'streamStepDown' ? step.basis.leader : null;
   if (from !== null && basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
-  if (permit.kind === 'refused') return stopped({ kind: 'refused', reason: permit.reason });
+  // The stream may have given up by itself what was to be purged.
+  const refused = (reason: RefusalReason | 'planChanged'): SequenceStepState =>
+    reason === 'unchanged' && step.command.kind === 'streamPurge'
+      ? { kind: 'skipped' }
+      : stopped({ kind: 'refused', reason });
+  if (permit.kind === 'refused') return refused(permit.reason);
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
     return stopped({ kind: 'refused', reason: 'planChanged' });
   // Only what the person has confirmed may be removed, whatever the new plan counts.
   const { removes, seen }: Partial<ConfirmedPlan> = step;
   const ran = await port.run({ ...planned.value, removes, seen });
-  return ran.ok ? stepStateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
+  if (!ran.ok) return stopped({ kind: 'notSent', error: ran.error });
+  return ran.value.kind === 'aborted' ? refused(ran.value.reason) : stepStateOf(ran.value);
 }
 
 async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, OpError>> {

@@ -3,7 +3,7 @@
  * an emptied stream again. The times of its first and last message tell old messages from new ones, and a backup keeps them.
  */
 import { compare, type Count } from '#domain/base/count.ts';
-import type { ServerMs } from '#domain/base/time.ts';
+import { serverMs, type ServerMs } from '#domain/base/time.ts';
 import type { ServerModel } from './cluster-model.ts';
 
 export type Sameness = 'same' | 'replaced' | 'unknown';
@@ -33,10 +33,12 @@ export function onlyMessage(sequence: Count, time: ServerMs): StreamIdentity {
  * own, so the messages count first. One that ends too early may have been read from a replica that is behind.
  */
 export function streamSince(before: StreamIdentity, now: StreamIdentity): Sameness {
-  if (reusesSequences(before, now)) return 'replaced';
   const isDated = before.created != null && now.created != null;
-  if (hasOldMessages(before, now) || (isDated && before.created === now.created))
-    return compare(now.lastSeq, before.lastSeq) < 0 ? 'unknown' : 'same';
+  const isAsOld = isDated && before.created === now.created;
+  // Each replica dates a message that it skips by its own coarse clock.
+  const lastTime = isAsOld && before.lastTime !== null ? serverMs(before.lastTime + 1000) : before.lastTime;
+  if (reusesSequences({ ...before, lastTime }, now)) return 'replaced';
+  if (isAsOld || hasOldMessages(before, now)) return compare(now.lastSeq, before.lastSeq) < 0 ? 'unknown' : 'same';
   return isDated ? 'replaced' : 'unknown';
 }
 

@@ -96,6 +96,7 @@ function permissionObstacle(
   const requests = [
     ...ofStream.map((verb) => `STREAM.${verb}.${stream}`),
     `CONSUMER.LIST.${stream}`,
+    `CONSUMER.NAMES.${stream}`,
     ...['*', ...durables].flatMap((name) =>
       ['CREATE', 'INFO', 'DELETE', 'MSG.NEXT'].map((verb) => `CONSUMER.${verb}.${stream}.${name}`),
     ),

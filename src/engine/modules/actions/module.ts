@@ -161,7 +161,7 @@ export class ActionsModule implements EngineModule {
         isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
       },
       failures: () => modules.get(ActivityModule).failures,
-      runOn: (stream) => modules.get(RunsModule).holderOf(stream)?.task.kind,
+      runOn: (stream) => modules.get(RunsModule).holderOf(stream),
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,

@@ -35,7 +35,7 @@ export default {
   rateLimited: 'waiting for the service’s rate limit',
   notSent: 'Conclave could not start this step. Nothing was sent.',
   verified: 'done: {{leader}} is the leader',
-  skipped: 'leader had already moved',
+  skipped: 'nothing left to do',
   notResponding: 'stopped: {{server}} is not responding',
   cancelled: 'stopped',
   done_zero: 'Done: all leaders had already moved.',

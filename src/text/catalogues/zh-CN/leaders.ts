@@ -26,7 +26,7 @@ export default {
   rateLimited: '正在等待服务的速率限制解除',
   notSent: 'Conclave 无法开始此步骤。未发送任何请求。',
   verified: '已完成：{{leader}} 现为领导者',
-  skipped: '领导者此前已迁走',
+  skipped: '已无需操作',
   notResponding: '已停止：{{server}} 无响应',
   cancelled: '已停止',
   done_zero: '已完成：所有领导者此前均已迁走。',
