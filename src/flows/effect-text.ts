@@ -19,7 +19,7 @@ export function describeEffect(t: Translate, plan: Plan, nameOf: (account: strin
   const { lost = [], risk = [], ...rest } = describeOwnEffect(t, plan, nameOf);
   return {
     ...rest,
-    lost: [...describeSideEffect(t, plan), ...lost],
+    lost: [...describeSideEffect(t, plan), ...lost, ...(plan.removes?.isRising ? [t('removal:rising')] : [])],
     risk: [
       ...describeLostPositions(t, [plan]),
       ...(plan.mayThinReplica ?? []).map((cause) => t(`moves:risk.${cause}`)),

@@ -19,15 +19,10 @@ export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): str
 export function describeSideEffect(t: Translate, { command, removes }: Plan): readonly string[] {
   const { kind } = command;
   if (removes === undefined) return [];
-  const { upstreams, isRising } = removes;
-  const rise = isRising ? [t('removal:rising')] : [];
+  const { upstreams } = removes;
   if (upstreams !== undefined)
-    return [
-      describeRemoval(t, removes),
-      ...rise,
-      t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) }),
-    ];
-  return hasSideEffect(kind) ? [describeRemoval(t, removes), ...rise, t(`removal:why.${kind}`)] : rise;
+    return [describeRemoval(t, removes), t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) })];
+  return hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
 }
 
 const withSideEffect = [
