@@ -20,6 +20,11 @@ const bigEndian = (text: string) => littleEndian(text).swap16();
 const refusal = (read: ReturnType<Read>) => (read.ok ? 'accepted' : `${read.error.problem} ${read.error.next}`);
 const password: Read = (path, env) => resolveTarget({ server: 'n1', user: 'ada', 'password-file': path }, env);
 const secret: Read = (path) => readSecretFile(path, 'admin-password-file');
+const pemFiles: [string, Read][] = [
+  ['a certificate', (path) => readChain(path, 'certificate')],
+  ['a key', readKey],
+  ['a CA', (tlsca) => serviceClient({ service: 'https://127.0.0.1', tlsca }, { CONCLAVE_TOKEN: `${tokenPrefix}a` })],
+];
 
 describe.each([
   ['little-endian', littleEndian],
@@ -41,15 +46,18 @@ describe.each([
     expect(given(text)).not.toContain('hunter2');
   });
 
-  it.each<[string, Read]>([
-    ['a certificate', (path) => readChain(path, 'certificate')],
-    ['a key', readKey],
-    ['a CA', (tlsca) => serviceClient({ service: 'https://127.0.0.1', tlsca }, { CONCLAVE_TOKEN: `${tokenPrefix}a` })],
-  ])('is named as the cause if %s has no byte order mark', (_what, read) => {
+  it.each(pemFiles)('is named as the cause if %s has no byte order mark', (_what, read) => {
     const pem = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
     const { env, write } = natsHome();
     expect(refusal(read(write('pem', encode(pem)), env))).toContain('byte order mark');
   });
+});
+
+it.each(pemFiles)('the encoding is not blamed if %s is refused for its content', (_what, read) => {
+  const { env, write } = natsHome();
+  const other = '-----BEGIN PUBLIC KEY-----\n';
+  for (const content of ['', other, littleEndian(`\ufeff${other}`), Buffer.from([0x30, 0x82, 0, 1, 0])])
+    expect(refusal(read(write('pem', content), env))).toMatch(/^(?!.*UTF).* no .*(certificate|key)/);
 });
 
 it.each<[string, Read]>([

@@ -4,10 +4,8 @@ import { delimiter, join } from 'node:path';
 import tls from 'node:tls';
 import { err, ok, type Result } from '#lib/result.ts';
 import { decodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from '#service/failure.ts';
+import { notUnicode, type StartFailure } from '#service/failure.ts';
 import { readSmallFile } from './small-file.ts';
-
-export const pemEncoding = 'A file in UTF-16 cannot be read without a byte order mark.';
 
 /** Where systems keep their CAs. As for the `nats` CLI, the first bundle counts, and every folder. */
 const bundles = [
@@ -39,14 +37,20 @@ export function readCas(path: string): Result<readonly string[], StartFailure> {
   if (!file.ok) return file;
   const certificates = pemCertificates(file.value);
   if (certificates.length > 0) return ok(certificates);
+  if (lacksByteOrderMark(file.value)) return err(notUnicode(`The CA file ${path}`));
   return err({
     problem: `The CA file ${path} holds no certificate in PEM format.`,
-    next: `Convert a binary one with "openssl x509 -inform der -in FILE". ${pemEncoding}`,
+    next: 'Convert a binary one with "openssl x509 -inform der -in FILE".',
   });
 }
 
 export function pemCertificates(bytes: Uint8Array): readonly string[] {
   return decodeText(bytes).match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+}
+
+/** Whether this is PEM in UTF-16 that does not say so. A NUL alone proves nothing, because DER has them too. */
+export function lacksByteOrderMark(bytes: Uint8Array): boolean {
+  return decodeText(bytes).includes('-----BEGIN'.split('').join('\0'));
 }
 
 function nodeCas(): readonly string[] {

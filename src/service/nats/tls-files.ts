@@ -2,11 +2,11 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { err, ok, type Result } from '#lib/result.ts';
 import { decodeText } from '#lib/unicode-text.ts';
-import type { StartFailure } from '#service/failure.ts';
+import { notUnicode, type StartFailure } from '#service/failure.ts';
 import { errorCode } from '#service/state/files.ts';
 import type { ContextFields } from './contexts.ts';
 import { expandPath, readSmallFile } from './small-file.ts';
-import { pemCertificates, pemEncoding, systemCas } from './system-cas.ts';
+import { lacksByteOrderMark, pemCertificates, systemCas } from './system-cas.ts';
 
 export interface TlsFiles {
   /** Whether a CA or a client certificate is named. */
@@ -90,9 +90,10 @@ export function readChain(path: string, what: string): Result<Chain, StartFailur
   try {
     return ok([new X509Certificate(first), ...others.map((block) => new X509Certificate(block))]);
   } catch {
+    if (lacksByteOrderMark(file.value)) return err(notUnicode(`The ${what} ${path}`));
     return err({
       problem: `The ${what} ${path} contains no readable certificate.`,
-      next: `Use a file that starts with -----BEGIN CERTIFICATE-----. Convert a .p12 or .pfx file with "openssl pkcs12". ${pemEncoding}`,
+      next: 'Use a file that starts with -----BEGIN CERTIFICATE-----. Convert a .p12 or .pfx file with "openssl pkcs12".',
     });
   }
 }
@@ -117,8 +118,9 @@ export function readKey(path: string): Result<KeyObject, StartFailure> {
       // It may be in the next form.
     }
   }
+  if (lacksByteOrderMark(file.value)) return err(notUnicode(`The key file ${path}`));
   return err({
     problem: `The key file ${path} contains no readable private key.`,
-    next: `Use the file with the line -----BEGIN PRIVATE KEY-----, not the certificate. ${pemEncoding}`,
+    next: 'Use the file with the line -----BEGIN PRIVATE KEY-----, not the certificate.',
   });
 }
