@@ -11,7 +11,10 @@ export async function refuseOldBrowser(): Promise<void> {
   await showLanguage(preferredLanguage());
   const notice = document.createElement('p');
   notice.role = 'alert';
-  notice.className = 'p-6';
+  notice.className = 'p-6 type-lead';
+  // A wall is read from across the room. Not a class, because the browser of a TV may not understand the style sheet.
+  if ('wall' in document.documentElement.dataset)
+    notice.style.cssText = 'margin:0;padding:7vmin;font-size:8vmin;line-height:1.25';
   notice.textContent = translate(i18next.t)('shell:oldBrowser');
   document.getElementById('root')?.replaceChildren(notice);
 }
