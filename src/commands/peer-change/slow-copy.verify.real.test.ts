@@ -6,6 +6,7 @@ import { connectAs } from '#scripts/demo/client.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { leaderOf, operate } from '#testing/engine/operate.ts';
+import { summarizeOutcome } from '#testing/proofs.ts';
 import { createCommands } from '#commands/create-commands.ts';
 
 /** Enough for the copy to outlast the move of the consumer, which takes about a second. */
@@ -62,7 +63,7 @@ describeLines(
       const outcome = await operated.run(page, { kind: 'streamMove', stream: row(name)!.key, from });
       if (outcome.kind === 'notVerified' && outcome.reason === 'running')
         await page.watch('runs').until(([one]) => one?.state === 'done', 'the end of the move', 120_000);
-      else expect(outcome).toMatchObject({ kind: 'verified' });
+      else expect(outcome, summarizeOutcome(outcome)).toMatchObject({ kind: 'verified' });
       const whole = { server: expect.not.stringMatching(from) as string, messages: backlog };
       await expect.poll(() => copies(name), { timeout: 30_000 }).toMatchObject(Array(replicas).fill(whole));
       expect(await ask(`$JS.API.STREAM.INFO.${name}`)).toMatchObject({ config });
