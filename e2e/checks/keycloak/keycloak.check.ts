@@ -100,7 +100,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     const logout = await laptop.context().newPage();
     await logout.goto(`${issuer}/protocol/openid-connect/logout`);
     await click(logout, 'Logout');
-    await expect(logout.getByText('You are logged out')).toBeVisible();
+    await expect(logout.getByRole('heading', { name: 'You are logged out' })).toBeVisible();
     await admin('DELETE', `${user}/groups/${sre.id}`);
     await expect(alert(laptop)).toContainText('has ended your sign-in', minutes);
     await expectRole(phone, 'viewer');
