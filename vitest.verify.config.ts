@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { fullySupported, olderLines } from './scripts/nats-server/lines.ts';
 import { common } from './vitest.config.ts';
@@ -5,6 +6,10 @@ import { common } from './vitest.config.ts';
 const everyServer = 'scripts/test/every-server.ts';
 const underTraffic = 'src/testing/{handovers,resend}/*.crashes.real.test.ts';
 const mostlyWaiting = { globalSetup: everyServer, isolate: false, maxWorkers: 3, sequence: { groupOrder: 1 } };
+/** Loading the other files only to skip their tests would take as long as the properties. */
+const withProperties = globSync('src/**/*.test.{ts,tsx}', { cwd: import.meta.dirname }).filter((file) =>
+  readFileSync(`${import.meta.dirname}/${file}`, 'utf8').includes('#testing/property.ts'),
+);
 
 /** `npm run verify NAME` runs the project `NAME`, and any that are called `NAME/…`. */
 export const projects = [
@@ -50,7 +55,7 @@ export const projects = [
   // Every property, on new random cases. `test.prop` puts its seed into the name.
   {
     name: 'properties',
-    include: ['src/**/*.test.{ts,tsx}'],
+    include: withProperties,
     exclude: ['**/*.{real,streaming}.test.ts', '**/console*.test.tsx'],
     testNamePattern: /\(with seed=/,
     isolate: false,
