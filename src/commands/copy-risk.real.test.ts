@@ -6,9 +6,14 @@ import { waitFor } from '#scripts/cluster/wait.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
+import { accountId } from '#domain/base/ids.ts';
 import { leaderOf, operate } from '#testing/engine/operate.ts';
+import { valueOf } from '#testing/nats-home.ts';
 import { startPublishers } from '#testing/traffic.ts';
+import { openBackup, checkData } from './backups/backup-file.ts';
 import { createCommands } from './create-commands.ts';
+
+const expiring = { durable_name: 'READER', ack_policy: 'explicit', inactive_threshold: 1e6 };
 
 describeLines('2.14', '2.11')('copying streams between four %s servers', (line) => {
   const hasInterestFault = isAtLeast(line, 2, 15);
@@ -28,7 +33,7 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
   afterEach(() => operated.closePages());
 
   /** Makes a stream whose consumer has 20 unread messages, and opens a page. */
-  async function withBacklog(name: string, retention: string, replicas: number) {
+  async function withBacklog(name: string, retention: string, replicas: number, before?: () => Promise<void>) {
     const config = { name, subjects: [`${name}.>`], retention, num_replicas: replicas };
     await api(`STREAM.CREATE.${name}`, config);
     const consumer = { durable_name: 'READER', ack_policy: 'explicit' };
@@ -37,8 +42,9 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
     const withConsumer = async () => (await copies(name)).filter(({ consumers }) => consumers === 1).length;
     await waitFor(async () => (await withConsumer()) === replicas, { what: 'the consumer on each replica' });
     await publish(name, 20);
-    const { page, row } = await operated.connected((rows) =>
-      rows.some((one) => one.name === name && one.config !== null && one.health === 'healthy'),
+    const { page, row } = await operated.connected(
+      (rows) => rows.some((one) => one.name === name && one.config !== null && one.health === 'healthy'),
+      before,
     );
     const stream = row(name)!.key;
     return {
@@ -115,16 +121,57 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
       expect(await writers.lost()).toEqual([]);
       await expectWhole('ONE', 3);
     }, 180_000);
-  else
-    it('the plan that moves an R1 stream names the risk of a crash, and a run does not take it', async () => {
+  else {
+    it('an R1 stream is moved after a backup, which needs the account’s connection, and never by a run', async () => {
       const { page, stream, move } = await withBacklog('ONE', 'limits', 1);
       const { from } = move();
-      const { risk, basis } = await permitted(page, move());
-      expect(risk).toBe('crashDuringMove');
+      expect(await operated.refusalOf(page, move())).toBe('backupNeedsConnection');
+      const { backsUp, basis } = await permitted(page, move());
+      expect(backsUp).toBe(true);
 
       const action = { kind: 'streamMove', server: from } as const;
       await page.call('startBulk', { action, streams: [{ stream, basis }], resumes: null });
       await page.watch('runs').until(([one]) => one?.state === 'stopped', 'a stopped run');
       expect(await copies('ONE')).toMatchObject([{ server: from, messages: 20 }]);
+
+      const outcome = await run(page, move());
+      expect(outcome).toMatchObject({ kind: 'verified' });
+      expect(outcome).not.toHaveProperty('backup');
     }, 120_000);
+
+    it('the backup is offered if the stream is not whole afterwards, and is in no record', async () => {
+      // The consumer expires after the last check, so it is gone without anybody's request, as after a crash.
+      const loseConsumer = async () => {
+        await api('CONSUMER.CREATE.LOST.READER', { stream_name: 'LOST', config: expiring });
+        await waitFor(async () => (await copies('LOST'))[0]?.consumers === 0, { what: 'the consumer to expire' });
+      };
+      const { page, stream } = await withBacklog('LOST', 'limits', 1, loseConsumer);
+      const outcome = await run(page, { kind: 'streamScale', stream, replicas: 3 });
+      expect(outcome).toMatchObject({ kind: 'notVerified', reason: 'dataMissing' });
+      const { name, content } = (outcome.kind === 'notVerified' ? outcome.backup : undefined)!;
+      const { data } = valueOf(await openBackup([{ name, content: content as Blob }]));
+      const contents = valueOf(await checkData(data, new AbortController().signal, () => undefined));
+      expect(contents).toMatchObject({ consumers: 1 });
+      const audit = await page.watch('audit').until((rows) => rows.some(({ end }) => end !== null), 'the entry');
+      expect(JSON.stringify(audit)).not.toContain(name);
+    }, 120_000);
+
+    it('nothing is sent if the backup fails', async () => {
+      const { page, stream } = await withBacklog('KEPT', 'limits', 1);
+      const plan = await permitted(page, { kind: 'streamScale', stream, replicas: 3 });
+      await page.call('disconnectAccount', accountId('APP'));
+      expect(await page.call('runCommand', plan)).toMatchObject({ value: { kind: 'aborted', reason: 'backupFailed' } });
+      expect(await copies('KEPT')).toHaveLength(1);
+    }, 120_000);
+
+    it('a stream is not scaled down to a replica that it has just received', async () => {
+      const { page, stream, move } = await withBacklog('NEW', 'limits', 2);
+      const before = (await copies('NEW')).map(({ server }) => server);
+      expect(await run(page, move())).toMatchObject({ kind: 'verified' });
+      const isLedByNew = async () =>
+        (await copies('NEW')).some(({ leads, server }) => leads && !before.includes(server));
+      if (!(await isLedByNew())) await run(page, { kind: 'streamStepDown', stream, preferred: null });
+      await operated.refusedFor(page, { kind: 'streamScale', stream, replicas: 1 }, 'replicaYoung');
+    }, 120_000);
+  }
 });

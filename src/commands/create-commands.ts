@@ -43,21 +43,27 @@ export function createCommands(given: CommandDeps) {
   const catchUp = new AuditCatchUp(whole);
   const pipelineFor = ({ service }: QueryingPage) => actingFor(pipelineOf(service?.tenant), service?.person);
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
-  const actions: CommandPort = {
-    plan: async (command, tenant) => {
+  const actions = {
+    plan: async (command: Command, tenant?: ActingTenant) => {
       const deps = pipelineOf(tenant);
       // Polls that the budget has slowed down do not keep a dialog's plan recent enough.
       const isSlow = (deps.model()?.periods.streams ?? 0) > shortestPeriods.streams;
       return withAuditOutage(deps, await (isSlow ? planUnattended : planNow)(deps, command));
     },
-    run: async (confirmed, signal, person, tenant) => {
+    run: async (
+      confirmed: ConfirmedPlan,
+      signal: AbortSignal,
+      person?: string,
+      tenant?: ActingTenant,
+      service?: QueryingPage['service'],
+    ): ReturnType<CommandPort['run']> => {
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
       const deps = actingFor(asConfirmed(pipelineOf(tenant), confirmed), person);
       const plan = await planNow(deps, confirmed.command, undefined, confirmed.seen);
-      return ok(await runAction(deps, plan, { confirmed, onSent: listeners.get(confirmed) }));
+      return ok(await runAction(deps, plan, { confirmed, onSent: listeners.get(confirmed), service }));
     },
-  };
+  } satisfies CommandPort;
   const evacuation = new EvacuationDriver(whole);
   const mover = new Mover(whole);
   return {

@@ -52,6 +52,8 @@ export interface CommandDeps {
     /** Whether anybody has asked since then to remove the stream's messages or, if one is given, to reset or delete a consumer. */
     readonly isRequested: (consumer: ConsumerKey | null, stream: StreamKey, since: LocalMs) => boolean;
   };
+  /** The servers that have been seen to receive a replica of the stream since that time. */
+  readonly holdersSince?: (stream: StreamKey, since: number) => readonly string[];
   /** A failed message that is published again by hand is noted here. */
   readonly failures?: () => FailureLedger;
   /** The run that has the stream to itself. */

@@ -10,7 +10,10 @@ import { accountLimits } from './account/account.ts';
 import type { PipelineDeps } from './deps.ts';
 import { listConsumerStates, readStored } from './stored-messages.ts';
 
-type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'run'>;
+type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'run' | 'newHolders'>;
+
+/** A server takes a snapshot of the meta group each minute, and knows its new replicas from then on (ms). */
+const snapshotTime = 65_000;
 
 /** Reads what only a plan needs. The pre-flight, in contrast, is also repeated while the outcome is verified. */
 export async function readPlanFacts(
@@ -32,6 +35,7 @@ export async function readPlanFacts(
   return {
     stored,
     run: holder && phaseOfRun(holder),
+    newHolders: stream === false ? [] : deps.holdersSince?.(stream, deps.clock.now() - snapshotTime),
     ...(consumers !== null && { listedConsumers: consumers.ok ? consumers.value : null }),
     ...(limits?.ok === true && { accountLimits: limits.value }),
   };

@@ -1,5 +1,7 @@
-import type { ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
+import type { ConfirmedPlan, OfferedBackup, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { changesPeers } from '#domain/actions/rules/actions.ts';
+import { backUpFirst } from './backups/backup-first.ts';
 import { runAudited } from './interlock/audited.ts';
 import type { RunDeps } from './peer-change/peer-changes.ts';
 import { runRescue } from './rescue.ts';
@@ -10,13 +12,15 @@ export interface ActionOrder {
   readonly confirmed?: ConfirmedPlan;
   readonly isCalledOff?: (() => boolean) | undefined;
   readonly onSent?: (() => void) | undefined;
+  /** Of the page that gets the backup, if one is taken and needed. */
+  readonly service?: QueryingPage['service'] | undefined;
 }
 
 /** Takes an action from its audit entry to its outcome. `plan` must be the engine's own. */
-export function runAction(
+export async function runAction(
   given: RunDeps,
   plan: Plan,
-  { confirmed = plan, isCalledOff, onSent }: ActionOrder = {},
+  { confirmed = plan, isCalledOff = () => false, onSent, service = null }: ActionOrder = {},
 ): Promise<Outcome> {
   const { command } = plan;
   const run = async (deps: RunDeps): Promise<Outcome> => {
@@ -32,5 +36,18 @@ export function runAction(
       changesPeers(command, admitted.plan.effect) ? { kind: 'aborted', reason: 'planChanged' } : send(admitted),
     );
   };
-  return runAudited(given, plan, run, onSent);
+  let backup: OfferedBackup | undefined;
+  const runBackedUp = async (deps: RunDeps): Promise<Outcome> => {
+    if (!confirmed.backsUp || !('stream' in command)) return run(deps);
+    const taken = await backUpFirst(deps, command.stream, service);
+    if (taken === null) return { kind: 'aborted', reason: 'backupFailed' };
+    // Only the comparison tells whether the backup is needed, so this waits for a long copy too.
+    const outcome = await deps.peerChanges.finish(deps, command, await run(deps), isCalledOff);
+    if (outcome.kind === 'notVerified') backup = taken.file;
+    else await taken.discard();
+    return outcome;
+  };
+  // The audit log must not hold the file, or its address.
+  const outcome = await runAudited(given, plan, runBackedUp, onSent);
+  return { ...outcome, ...(backup && { backup }) };
 }

@@ -20,9 +20,9 @@ it('a run moves no replica of a stream that lacks another', () => {
   expect([on('n1', 'n2', 'n3'), on('n1', 'n2', 'n3').kill('n2')].map(permitIn)).toEqual(['allowed', 'refused']);
 });
 
-it('a run takes no risk that a person would have to accept', () => {
-  const { permit } = withStepChecks({ model: () => seen(on('n3')) }, { ...plan, risk: 'crashDuringMove' });
-  expect(permit).toEqual({ kind: 'refused', reason: 'crashDuringMove' });
+it('a run makes no change that needs a backup', () => {
+  const { permit } = withStepChecks({ model: () => seen(on('n3')) }, { ...plan, backsUp: true });
+  expect(permit).toEqual({ kind: 'refused', reason: 'needsBackup' });
 });
 
 it('a run makes no step-down that a damaged replica could win', () => {

@@ -7,7 +7,7 @@ import { cancelIfLeaderless } from './evacuation-send.ts';
 import type { RunDeps } from './peer-change/peer-changes.ts';
 
 /**
- * A person may move a replica to repair its stream, or accept a risk. A run takes no risk, and moves only replicas of
+ * A person may move a replica to repair its stream, or have it backed up first. A run takes no backup, and moves only replicas of
  * streams that can spare one.
  */
 export function withStepChecks({ model }: Pick<PipelineDeps, 'model'>, plan: Plan): Plan {

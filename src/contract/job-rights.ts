@@ -21,3 +21,7 @@ const scopeOf: Readonly<Record<JobRequest['kind'], Scope>> = {
 export function mayStart(rights: Rights, kind: JobRequest['kind']): boolean {
   return allows(jobAccess, rights) && (rights.scopes?.includes(scopeOf[kind]) ?? true);
 }
+
+export function mayBackUp(rights: Rights): boolean {
+  return mayStart(rights, 'backup');
+}

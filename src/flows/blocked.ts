@@ -2,7 +2,7 @@ import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { accountOf } from '#domain/actions/commands/account-of.ts';
 import type { CommandKind, Plan } from '#domain/actions/commands/command.ts';
-import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { isBackupObstacle, type RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { isCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
 
 /** Their plan is the review of a form, which is needed to correct it. */
@@ -26,6 +26,6 @@ export function isAccessFailure(failure: AccountQueryFailure | OpError): boolean
 
 /** Whether an action on a stream or consumer cannot happen now, so that its plan must promise nothing. */
 export function isBlocked({ permit, command }: Plan): boolean {
-  if (permit.kind === 'allowed' || lacksAccess(permit.reason)) return false;
+  if (permit.kind === 'allowed' || lacksAccess(permit.reason) || isBackupObstacle(permit.reason)) return false;
   return accountOf(command) !== null && (!reviews.includes(command.kind) || isCopyRisk(permit.reason));
 }

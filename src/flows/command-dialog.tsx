@@ -6,6 +6,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { commandMessageKey } from '#widgets/command-text.ts';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts.tsx';
 import { ConfirmationFields } from './confirmation-fields.tsx';
+import { RequestAndCli } from './plan-view.tsx';
 import { TargetChoice, type TargetOption } from './target-choice.tsx';
 import { useCommandRun } from './use-command-run.ts';
 
@@ -27,6 +28,8 @@ export function CommandDialog({ initial, name, targets, onClose }: CommandDialog
   const { t } = useTranslation();
   const { command, answer, plan, phase, typed, choose, type, send } = useCommandRun(initial);
   const close = () => onClose(phase.kind !== 'plan');
+  const outcome = phase.kind === 'done' && phase.answer.ok ? phase.answer.value : null;
+  const hasBackupFailed = outcome?.kind === 'aborted' && outcome.reason === 'backupFailed';
   return (
     <Dialog
       place="drawer"
@@ -55,7 +58,12 @@ export function CommandDialog({ initial, name, targets, onClose }: CommandDialog
         </div>
       )}
       {phase.kind === 'sending' && <SendingStatus isSent={phase.isSent} />}
-      {phase.kind === 'done' && <OutcomeView answer={phase.answer} />}
+      {phase.kind === 'done' && (
+        <div className="flex flex-col gap-4">
+          <OutcomeView answer={phase.answer} />
+          {plan !== null && hasBackupFailed && <RequestAndCli plan={plan} isByHand />}
+        </div>
+      )}
     </Dialog>
   );
 }

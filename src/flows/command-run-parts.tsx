@@ -4,13 +4,14 @@ import type { OpError } from '#domain/session/access/errors.ts';
 import type { Result } from '#lib/result.ts';
 import { useAccountNames } from '#state/account/use-account-names.ts';
 import { useStatus } from '#state/engine/use-engine-state.ts';
-import { useMayRemove } from '#state/sign-in/use-person.ts';
+import { useMayBackUp, useMayRemove } from '#state/sign-in/use-person.ts';
 import { Notice } from '#ui/notice.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { commandMessageKey } from '#widgets/command-text.ts';
 import { describeServiceRefusal } from '#widgets/service-refusal.ts';
 import { nameInWidth } from '#widgets/text-width.ts';
+import { OfferedBackupNotice } from './backups/offered-backup.tsx';
 import {
   commandTargetName,
   confirmationPrompt,
@@ -51,7 +52,12 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
   const nameOf = useAccountNames();
   const wanted = confirmationText(plan);
   const lacksRight = !useMayRemove() && plan.removes !== undefined;
-  const refused = lacksRight ? t('removal:needsRight') : describeRefusal(t, plan, command, typed);
+  const lacksBackupRight = !useMayBackUp() && plan.backsUp;
+  const refused = lacksRight
+    ? t('removal:needsRight')
+    : lacksBackupRight
+      ? t('moves:backup.needsRight')
+      : describeRefusal(t, plan, command, typed);
   const target = commandTargetName(plan);
   return (
     <GuardedButton
@@ -97,6 +103,7 @@ export function OutcomeView({ answer }: { readonly answer: Result<Outcome, OpErr
           <p key={note}>{note}</p>
         ))}
       </Notice>
+      <OfferedBackupNotice answer={answer} />
       {unwritten > 0 && <p className="mt-2 text-text-2">{t('shell:banner.unwritten', { count: unwritten })}</p>}
     </div>
   );

@@ -21,8 +21,7 @@ export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'ba
 }
 
 /** Returns the text that the user must type to confirm; `null` if none. */
-export function confirmationText({ command, effect, basis, risk, removes }: Plan): string | null {
-  if (risk !== undefined && 'stream' in command) return streamPlace(command.stream).name;
+export function confirmationText({ command, effect, basis, removes }: Plan): string | null {
   if (effect.kind === 'quorumLowers') return effect.cluster;
   if (command.kind === 'streamScale') return command.replicas === 1 ? streamPlace(command.stream).name : null;
   if (command.kind === 'streamDelete') return streamPlace(command.stream).name;

@@ -1,22 +1,34 @@
+import type { BackupObstacle } from '#domain/actions/commands/refusal.ts';
 import type { CopyRisk, StreamAtRisk } from '#domain/actions/preconditions/copy-risk.ts';
 import { detourObstacle } from '#domain/actions/preconditions/detour.ts';
-import type { StreamKey } from '#domain/base/ids.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { nameList } from '#text/name-list.ts';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { AccountSignIn } from './access/account-sign-in.tsx';
 
 /** Maximum streams named for each risk; the rest are counted. */
 const maxNamesShown = 6;
 
 /** Says why a change of one stream is refused, and what to do instead. */
-export function CopyRiskNotice({ risk, stream }: { readonly risk: CopyRisk; readonly stream: StreamKey }) {
+export function CopyRiskNotice({
+  risk,
+  stream,
+}: {
+  readonly risk: CopyRisk | BackupObstacle;
+  readonly stream: StreamKey;
+}) {
   const { t } = useTranslation();
   const row = useStream(stream);
   const obstacle = risk === 'interestAtRisk' && row ? detourObstacle(row) : null;
   return (
-    <Notice tone="warn" title={t('moves:risk.refused')}>
+    <Notice
+      tone="warn"
+      title={t('moves:risk.refused')}
+      {...(risk === 'backupNeedsConnection' && { actions: <AccountSignIn account={streamPlace(stream).account} /> })}
+    >
       {obstacle === null || obstacle === 'notReady' ? (
         t(`refusals:${risk}`)
       ) : (

@@ -1,8 +1,9 @@
 import { accountOf } from '#domain/actions/commands/account-of.ts';
 import type { Plan } from '#domain/actions/commands/command.ts';
-import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
+import { isBackupObstacle, type RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { isCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
-import type { StreamKey } from '#domain/base/ids.ts';
+import { backupCommands } from '#domain/backups/commands.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { isNotResponding } from '#domain/cluster/model/presence.ts';
 import { useAccountNames } from '#state/account/use-account-names.ts';
 import { useInContext } from '#state/cluster/use-in-context.ts';
@@ -18,7 +19,6 @@ import { MoreAccessLink } from '#widgets/coverage.tsx';
 import { Status } from '#widgets/status.tsx';
 import { AccountSignIn } from './access/account-sign-in.tsx';
 import { MissingAccess } from './access/missing-access.tsx';
-import { BackupFirst } from './backup-first.tsx';
 import { isBlocked, lacksAccess } from './blocked.ts';
 import { ConsequenceTable } from './consequence-table.tsx';
 import { CopyRiskNotice, DetourNotice } from './copy-risk-notices.tsx';
@@ -29,15 +29,8 @@ import { VerifyFirst } from './verification/verify-first.tsx';
 /** Shows a command's consequences and the checks made. The exact request is folded. */
 export function PlanView({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
-  const { permit, effect, request, olderCli = '' } = plan;
+  const { permit, effect } = plan;
   const nameOf = useAccountNames();
-  const inContext = useInContext();
-  const account = accountOf(plan.command);
-  const over = literal(nameOf(request?.over ?? ''));
-  const sent =
-    request === null || plan.detour !== undefined
-      ? ''
-      : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
   if (permit.kind === 'refused' && isBlocked(plan))
     return (
       <>
@@ -49,9 +42,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   return (
     <div className="flex flex-col gap-3">
       {permit.kind === 'refused' && <Refused plan={plan} reason={permit.reason} />}
-      {plan.risk !== undefined && 'stream' in plan.command && (
-        <BackupFirst stream={plan.command.stream} risk={plan.risk} />
-      )}
+      {plan.backsUp && permit.kind === 'allowed' && <p>{t('moves:backup.first')}</p>}
       {plan.detour && <DetourNotice />}
       <ConsequenceTable
         consequences={describeEffect(t, plan, nameOf)}
@@ -60,22 +51,44 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
       {effect.kind === 'serverGoes' && <UnreadAccounts names={effect.unknownAccounts} />}
       {permit.kind === 'allowed' && <Checked plan={plan} />}
       <VerifyFirst plans={[plan]} />
-      {(sent !== '' || plan.cli !== '') && (
-        <details>
-          <summary className="py-0.5 text-text-2">{t('actions:requestAndCli')}</summary>
-          <div className="flex flex-col gap-3 pt-2">
-            {sent !== '' && (
-              <Request
-                label={request?.over === undefined ? t('actions:request') : t('actions:requestOver', { account: over })}
-                text={sent}
-              />
-            )}
-            {plan.cli !== '' && <Request label={cliLabel(t, effect)} text={inContext(plan.cli, account)} />}
-            {olderCli !== '' && <Request label={t('actions:cliOlder')} text={inContext(olderCli, account)} />}
-          </div>
-        </details>
-      )}
+      <RequestAndCli plan={plan} isByHand={permit.kind === 'refused' && isBackupObstacle(permit.reason)} />
     </div>
+  );
+}
+
+/** `isByHand`: Conclave cannot take the backup, so the commands are the way. */
+export function RequestAndCli({ plan, isByHand }: { readonly plan: Plan; readonly isByHand: boolean }) {
+  const { t } = useTranslation();
+  const { command, permit, effect, request, cli, olderCli = '' } = plan;
+  const inContext = useInContext();
+  const account = accountOf(command);
+  const over = literal(useAccountNames()(request?.over ?? ''));
+  const sent =
+    request === null || plan.detour !== undefined || isByHand
+      ? ''
+      : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
+  if (sent === '' && cli === '') return null;
+  const canBackUp = permit.kind === 'allowed' || permit.reason !== 'backupInMemory';
+  return (
+    <details open={isByHand}>
+      <summary className="py-0.5 text-text-2">{t(isByHand ? 'backup:toolTitle' : 'actions:requestAndCli')}</summary>
+      <div className="flex flex-col gap-3 pt-2">
+        {sent !== '' && (
+          <Request
+            label={request?.over === undefined ? t('actions:request') : t('actions:requestOver', { account: over })}
+            text={sent}
+          />
+        )}
+        {plan.backsUp && canBackUp && 'stream' in command && (
+          <Request
+            label={t('moves:backup.byHand')}
+            text={inContext(backupCommands(streamPlace(command.stream)).backup, account)}
+          />
+        )}
+        {cli !== '' && <Request label={cliLabel(t, effect)} text={inContext(cli, account)} />}
+        {olderCli !== '' && <Request label={t('actions:cliOlder')} text={inContext(olderCli, account)} />}
+      </div>
+    </details>
   );
 }
 
@@ -101,7 +114,8 @@ function Refused({ plan, reason }: { readonly plan: Plan; readonly reason: Refus
         {t(`effects:granted.${granted.to}`, { server: literal(granted.server), time: formatMoment(granted.since) })}
       </Notice>
     );
-  if (isCopyRisk(reason) && 'stream' in command) return <CopyRiskNotice risk={reason} stream={command.stream} />;
+  if ((isCopyRisk(reason) || isBackupObstacle(reason)) && 'stream' in command)
+    return <CopyRiskNotice risk={reason} stream={command.stream} />;
   return (
     <Notice
       tone="warn"

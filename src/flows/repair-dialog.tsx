@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
-import { CopyRisks, isCrashRisk } from '#domain/actions/preconditions/copy-risk.ts';
+import { CopyRisks } from '#domain/actions/preconditions/copy-risk.ts';
 import { damagedOn } from '#domain/actions/preconditions/group.ts';
 import { nextRepairStep, wayRuledOutBy, type RepairWay } from '#domain/actions/rules/repair.ts';
 import { runSteps, type SequencePort } from '#domain/actions/steps/run-steps.ts';
@@ -11,14 +11,14 @@ import type { Result } from '#lib/result.ts';
 import { useCommand, type CommandCalls } from '#state/actions/use-command.ts';
 import { useCluster, useServers } from '#state/cluster/use-rows.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
-import { useMay, useMayRun } from '#state/sign-in/use-person.ts';
+import { useMay, useMayBackUp, useMayRun } from '#state/sign-in/use-person.ts';
 import { literal } from '#text/literal.ts';
 import { formatList } from '#text/locale.ts';
 import { Button } from '#ui/button.tsx';
 import { Dialog } from '#ui/dialog.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
-import { BackupFirst } from './backup-first.tsx';
+import { saveBackupOf } from './backups/offered-backup.tsx';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts.tsx';
 import { ConfirmationFields } from './confirmation-fields.tsx';
 import { CopyRiskNotice } from './copy-risk-notices.tsx';
@@ -64,7 +64,10 @@ function Steps({ stream, size }: { readonly stream: StreamModel; readonly size: 
   const [phase, setPhase] = useState<'open' | 'checking' | 'sent' | 'repaired'>('open');
   const damaged = damagedOn(stream);
   const next = nextRepairStep(stream, size, ruledOut);
-  const note = (answer: Answer) => setAnswers((known) => [...known, answer]);
+  const note = (answer: Answer) => {
+    saveBackupOf(answer);
+    setAnswers((known) => [...known, answer]);
+  };
   const ruleOut = (way: RepairWay) => setRuledOut((known) => (known.includes(way) ? known : [...known, way]));
 
   /** Goes on if the dialog is closed, so that the stream gets its replicas back. */
@@ -143,18 +146,22 @@ function Step({ stream, size, step, onRuledOut, onConfirm }: StepProps) {
   const { command, answer, plan, typed, type } = useCommandRun(step);
   const servers = useServers().rows;
   const accounts = useCluster()?.accounts ?? [];
+  const mayBackUp = useMayBackUp();
   const closedWay = plan && wayRuledOutBy(plan);
   useEffect(() => {
     if (closedWay !== null) onRuledOut(closedWay);
   }, [closedWay, onRuledOut]);
-  // Nobody should discard replicas before they know what scaling back risks.
-  const kept = isScalingDown(step, size) ? step.replicas : null;
-  const risk = kept === null ? null : new CopyRisks(servers, accounts).of(stream, { kind: 'scale', kept, size });
-  if (risk !== null && !isCrashRisk(risk)) return <CopyRiskNotice risk={risk} stream={stream.key} />;
+  // No replica is discarded unless the stream can be scaled back.
+  const risks = new CopyRisks(servers, accounts);
+  const back = isScalingDown(step, size) ? ({ kind: 'scale', kept: step.replicas, size } as const) : null;
+  const refusal = back && risks.refusalOf(stream, back);
+  if (refusal !== null) return <CopyRiskNotice risk={refusal} stream={stream.key} />;
+  const backsUp = back !== null && risks.of(stream, back) === 'needsBackup';
+  if (backsUp && !mayBackUp) return <Notice tone="warn" title={t('moves:backup.needsRight')} />;
   return (
     <>
       <p>{describeStep(t, step, size)}</p>
-      {(kept === 1 || risk !== null) && <BackupFirst stream={stream.key} risk={risk ?? undefined} />}
+      {backsUp && <p>{t('moves:backup.beforeScalingBack')}</p>}
       <PlanOrPlaceholder answer={answer} />
       {plan !== null && (
         <>

@@ -4,6 +4,7 @@ import { deepEqual } from '#domain/base/equality.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { Result } from '#lib/result.ts';
 import { useCommand, usePlan } from '#state/actions/use-command.ts';
+import { saveBackupOf } from './backups/offered-backup.tsx';
 import { nothingTyped, withAcceptedLoss, type TypedConfirmation } from './typed-confirmation.ts';
 
 type CommandRunPhase =
@@ -61,6 +62,7 @@ export function useCommandRun(
     send: async (agreed) => {
       setPhase({ kind: 'sending', isSent: false });
       const result = await run(agreed, undefined, () => setPhase({ kind: 'sending', isSent: true }));
+      saveBackupOf(result);
       setPhase({ kind: 'done', answer: result });
       onDone(result);
     },

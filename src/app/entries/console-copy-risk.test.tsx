@@ -18,6 +18,7 @@ function clusterOf(version: string, retention: string, on = ['n1'], more = {}) {
 
 const noRoom = { max_msgs_per_subject: 1000 };
 const noSafeWay = 'but cannot here';
+const needsConnection = 'so Conclave backs it up first. Sign in to its account';
 const withLimits = 'sets the retention to Limits, makes the change, and sets it back';
 
 const dialog = () => screen.getByRole('dialog');
@@ -25,14 +26,11 @@ const says = (text: string) => until(() => expect(dialog().textContent).toContai
 const press = async (text: string) => fireEvent.click(await until(() => screen.getByText(text)));
 
 describe('a single move', () => {
-  it('of an R1 stream before 2.15 names the risk, offers a backup and must be confirmed by name', async () => {
+  it('of an R1 stream before 2.15 needs the account’s connection for a backup, and gives the commands', async () => {
     await openConsole(code, clusterOf('2.11.17', 'limits'), 'streams/APP/A?action=move');
-    await says('can lose all its messages if its server crashes during the move');
-    await says('backup stream A');
-    const confirm = () => within(dialog()).getByText('Move replica off n1').closest('button')!;
-    expect(confirm().getAttribute('aria-disabled')).toBe('true');
-    fireEvent.change(within(dialog()).getByLabelText('Confirmation'), { target: { value: 'A' } });
-    await until(() => expect(confirm().getAttribute('aria-disabled')).not.toBe('true'));
+    for (const text of [needsConnection, 'Sign in to APP…', 'backup stream A', 'STREAM.MOVE']) await says(text);
+    const confirm = within(dialog()).getByText('Move replica off n1').closest('button')!;
+    expect(confirm.getAttribute('aria-disabled')).toBe('true');
   });
 
   it('of an interest stream on 2.15 names its temporary settings, and gives no command to run by hand', async () => {
@@ -61,9 +59,9 @@ describe('scaling without access to the account, where the plan gives the comman
     expect(dialog().textContent).not.toContain('stream edit');
   });
 
-  it('names the risk of a crash beside the command', async () => {
+  it('gives the command for a backup beside it', async () => {
     await openScaling('2.11.17');
-    for (const text of ['crashes before the new replicas are in sync', 'stream edit']) await says(text);
+    for (const text of [needsConnection, 'backup stream A', 'stream edit']) await says(text);
   });
 });
 
@@ -73,8 +71,8 @@ describe('the editor, which also exports the change for other tools', () => {
 
   it.each([
     ['2.15.3', withLimits],
-    ['2.11.17', 'crashes before the new replicas are in sync'],
-    ['2.14.10', 'crashes before the new replicas are in sync'],
+    ['2.11.17', needsConnection],
+    ['2.14.10', needsConnection],
   ])('on %s warns there that scaling an interest stream to R3 can lose messages', async (version, planned) => {
     await openConsole(code, clusterOf(version, 'interest', ['n1'], { duplicate_window: 120e9 }), 'streams/APP/A/edit');
     fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
@@ -95,7 +93,7 @@ describe('the editor, which also exports the change for other tools', () => {
 
 describe.each([
   ['2.15.3', 'interest', noSafeWay],
-  ['2.11.17', 'limits', 'move it from its own page'],
+  ['2.11.17', 'limits', 'from the stream’s own page'],
 ])('on %s, R1 streams with %s retention and no safe way', (version, retention, advice) => {
   const leftOut = '3 streams are left out, because moving them could lose messages';
 
@@ -155,8 +153,9 @@ describe('the repair of a stuck replica, which scales to R1 and back', () => {
     expect(dialog().textContent).not.toContain('Scale to R1');
   });
 
-  it('names the risk of scaling back before it scales down', async () => {
+  it('does not begin if the stream cannot be backed up for scaling back', async () => {
     await openRepair('2.11.17');
-    for (const text of ['crashes before the new replicas are in sync', 'Scale to R1']) await says(text);
+    for (const text of [needsConnection, 'Sign in to APP…']) await says(text);
+    expect(dialog().textContent).not.toContain('Scale to R1');
   });
 });

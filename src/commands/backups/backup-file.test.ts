@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { backupJsonFile, dataFile, maxBackupBytes, type ChosenFile } from '#domain/backups/backup.ts';
+import { backupJsonFile, dataFile, type ChosenFile } from '#domain/backups/backup.ts';
+import { maxBackupBytes } from '#domain/base/files.ts';
 import { recordedBackup, recordedVersions, tarOf } from '#testing/backups.ts';
 import { checkData, openBackup, readBackup } from './backup-file.ts';
 

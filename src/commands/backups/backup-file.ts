@@ -1,14 +1,8 @@
 import type { AccountQueries } from '#contract/contract.ts';
 import { ArchiveCheck } from '#domain/backups/archive-check.ts';
 import type { ArchiveContents, ArchiveFormat } from '#domain/backups/archive-reader.ts';
-import {
-  maxBackupBytes,
-  maxBackupJsonBytes,
-  type BackupFault,
-  type BackupFolder,
-  type ChosenFile,
-} from '#domain/backups/backup.ts';
-import type { FileSource } from '#domain/base/files.ts';
+import { maxBackupJsonBytes, type BackupFault, type BackupFolder, type ChosenFile } from '#domain/backups/backup.ts';
+import { maxBackupBytes, type FileSource } from '#domain/base/files.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { descriptionFamily, type BackupDescription } from '#wire/ops/backup.ts';

@@ -3,7 +3,6 @@ import {
   backupJsonFile,
   backupName,
   dataFile,
-  maxBackupBytes,
   type BackupArgs,
   type BackupFault,
   type BackupReport,
@@ -12,7 +11,7 @@ import { tarBlock, tarHeader, tarPadding } from '#domain/backups/tar.ts';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
-import type { FileSink, SinkFault } from '#domain/base/files.ts';
+import { maxBackupBytes, type FileSink, type SinkFault } from '#domain/base/files.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isHeld } from '#domain/handovers/consumers.ts';

@@ -13,6 +13,7 @@ import { clusterName, peerId } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import { mayConfirmEmergency, mayRemove, mayRun } from '#contract/command-rights.ts';
+import { mayBackUp } from '#contract/job-rights.ts';
 import { limitsOf, maxConfigLength } from '#contract/limits.ts';
 import {
   account,
@@ -118,5 +119,6 @@ export const confirmedPlan = shape<ConfirmedPlan>({
   basis: planBasis,
   removes: confirmedRemoval,
   seen: seenStream,
+  backsUp: v.exactOptional(limited(v.literal(true), mayBackUp)),
   emergency: v.exactOptional(limited(v.literal(true), mayConfirmEmergency)),
 });

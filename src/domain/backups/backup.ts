@@ -14,8 +14,6 @@ import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-rea
 export const backupJsonFile = 'backup.json';
 export const dataFile = 'stream.tar.s2';
 
-/** The largest backup to save or read. The browser or the service keeps the file on disk. */
-export const maxBackupBytes = 4 * 1024 ** 3;
 /** Enough for a configuration with as many subjects as fit in a request. */
 export const maxBackupJsonBytes = 1024 * 1024;
 
@@ -57,7 +55,7 @@ export type BackupFault =
   | 'unfinished'
   /** The whole archive is compressed. */
   | 'packed'
-  /** Larger than {@link maxBackupBytes}. */
+  /** Larger than `maxBackupBytes`. */
   | 'tooLarge'
   /** The file is truncated. */
   | 'cut'

@@ -1,5 +1,8 @@
 import type { Result } from '#lib/result.ts';
 
+/** The largest backup to save or read. The browser or the service keeps the file on disk. */
+export const maxBackupBytes = 4 * 1024 ** 3;
+
 /** A file that the user has chosen: a `Blob`, or in the service a stand-in that reads from the page's `Blob`. */
 export interface FileSource {
   readonly size: number;

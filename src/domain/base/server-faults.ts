@@ -13,12 +13,12 @@ export const faults = {
 
   /** A moved replica comes back empty if its server crashes within two minutes, before the next meta snapshot. */
   moveForgotten: [{ fixed: '2.10.9' }],
-  /** A new replica that is still empty can start at a message that arrives meanwhile, and never copy the older ones. */
-  scaleUpSkips: [{ fixed: '2.11.0' }],
   /** The vote of a peer with an empty log counts, so new replicas can take over while they are still empty. */
   emptyVotes: [{ fixed: '2.12.0' }],
   /** An R1 stream that is moved or scaled up can lose its messages if one of its servers crashes. */
   crashDuringCopy: [{ fixed: '2.15.0' }],
+  /** A server that crashes deletes the replicas that it has received since its last meta snapshot. */
+  newReplicaForgotten: [{ from: '2.11.0', fixed: '2.15.0' }],
   /**
    * Consumers change peers without waiting for their stream, and take only their delivered sequence and ack floor along.
    * https://github.com/nats-io/nats-server/blob/v2.14.10/server/jetstream_cluster.go#L9104

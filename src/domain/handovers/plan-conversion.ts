@@ -2,7 +2,7 @@ import { identityOf } from '#domain/cluster/model/identity.ts';
 import { fingerprint } from '#lib/fingerprint.ts';
 import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { anyHas, hasFeature } from '#domain/base/version.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consumers.ts';
 import { conversionObstacles } from './conversion-obstacles.ts';
@@ -140,7 +140,7 @@ function removalOf({ retention }: ConversionChoices, { stream, consumers }: Conv
 
 function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
   const { stream, consumers, there, here, clients } = facts;
-  const { retention, storage, replicas } = choices;
+  const { retention, storage } = choices;
   const old = stream.settings;
   const carried = consumers.filter(isCarried);
   const name = streamPlace(choices.stream).name;
@@ -150,8 +150,6 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
   const changed = carried.filter(
     ({ settings }) => !(hasFeature(there.version, 'consumerReset') && isResettable(settings)),
   );
-  const hasFewReplicas =
-    (stream.servers.length < 3 && here.free.length !== 1) || (replicas < 3 && there.free.length !== 1);
   const hasSizeLimit = ['max_msgs', 'max_bytes', 'max_msgs_per_subject'].some((limit) => Number(old[limit] ?? 0) > 0);
   return remarksOf<NoteCode>([
     ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
@@ -159,7 +157,6 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
     ['interestLast', retention === 'interest' && hasSizeLimit],
     ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
     ['inMemory', storage === 'memory' && old['storage'] !== storage],
-    ['crashAfterUpdate', hasFewReplicas && anyHas([...here.versions, ...there.versions], 'updateForgotten')],
     ['crashAfterPromotion', way === 'mirror' && mayStopPromotedReplica(here)],
     ['corePublishers', true],
     ['forgetsIds', way === 'mirror' || old['retention'] !== 'limits'],

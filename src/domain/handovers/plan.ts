@@ -89,7 +89,6 @@ export type NoteCode =
   | 'interestLast'
   | 'queueKeeps'
   | 'inMemory'
-  | 'crashAfterUpdate'
   | 'crashAfterPromotion'
   | 'originClosed'
   | 'originAway'

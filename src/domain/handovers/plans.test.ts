@@ -251,9 +251,6 @@ describe('the plan of a failover', () => {
       versions: [lowest, other].map(parseVersion),
     });
     expect(noteOf(failOver({ here: mixed('2.15.3', '2.14.11') }), 'crashAfterPromotion')).toBeDefined();
-    const warns = (other: string) =>
-      noteOf(convert({ storage: 'memory', replicas: 1 }, {}, { here: mixed('2.12.3', other) }), 'crashAfterUpdate');
-    expect(['2.12.2', 'dev', '2.12.3'].map((other) => warns(other) !== undefined)).toEqual([true, true, false]);
   });
 
   it('says how many messages the consumers of an origin that responds get again', () => {

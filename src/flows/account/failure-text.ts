@@ -1,4 +1,5 @@
-import { maxBackupBytes, type BackupFault } from '#domain/backups/backup.ts';
+import type { BackupFault } from '#domain/backups/backup.ts';
+import { maxBackupBytes } from '#domain/base/files.ts';
 import type { AccountQueryFailure } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { formatBytes } from '#text/format.ts';

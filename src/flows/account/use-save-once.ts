@@ -17,9 +17,7 @@ export function useSaveOnce(content: FinishedFile | null, name: string): SavedOn
   const [expired, setExpired] = useState<FinishedFile | null>(null);
   useEffect(() => {
     if (content === null) return;
-    const attempt = attempts.get(content) ?? save(content, name);
-    attempts.set(content, attempt);
-    void attempt.then((isSaved) => setExpired(isSaved ? null : content));
+    void saveOnce(content, name).then((isSaved) => setExpired(isSaved ? null : content));
   }, [content, name]);
   return {
     isExpired: content !== null && content === expired,
@@ -27,6 +25,12 @@ export function useSaveOnce(content: FinishedFile | null, name: string): SavedOn
       if (content !== null) void save(content, name).then((isSaved) => setExpired(isSaved ? null : content));
     },
   };
+}
+
+export function saveOnce(content: FinishedFile, name: string): Promise<boolean> {
+  const attempt = attempts.get(content) ?? save(content, name);
+  attempts.set(content, attempt);
+  return attempt;
 }
 
 async function save(content: FinishedFile, name: string): Promise<boolean> {

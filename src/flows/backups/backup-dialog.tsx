@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { maxBackupBytes } from '#domain/backups/backup.ts';
 import { backupCommands } from '#domain/backups/commands.ts';
 import { checksWhileSending, isBackupUnsupported } from '#domain/backups/restore-draft.ts';
 import { approximate } from '#domain/base/count.ts';
+import { maxBackupBytes } from '#domain/base/files.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { useOwnConnection } from '#state/account/use-access.ts';

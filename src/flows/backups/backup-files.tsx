@@ -1,5 +1,6 @@
 import { useId, useState, type DragEvent } from 'react';
-import { maxBackupBytes, type BackupFault, type ChosenFile } from '#domain/backups/backup.ts';
+import type { BackupFault, ChosenFile } from '#domain/backups/backup.ts';
+import { maxBackupBytes } from '#domain/base/files.ts';
 import { formatBytes } from '#text/format.ts';
 import { formatList, formatNumber } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';

@@ -36,10 +36,9 @@ function pathOf(target: Target): readonly string[] {
 
 export function commandQuestion(t: Translate, plan: Plan, nameOf: (account: string) => string): HostQuestion {
   const summary = summaryOf(t, plan, named(commandTargetPath(plan.command, nameOf)));
-  const risk = plan.risk === undefined ? '' : t(`moves:risk.${plan.risk}`);
   return {
     action: plan.command.kind,
-    summary: joinSentences([summary, ...describeSideEffect(t, plan).slice(0, 1), risk]),
+    summary: joinSentences([summary, ...describeSideEffect(t, plan).slice(0, 1)]),
   };
 }
 

@@ -19,7 +19,6 @@ const warnings: readonly NoteCode[] = [
   'interestLast',
   'inMemory',
   'diskAndMemory',
-  'crashAfterUpdate',
   'crashAfterPromotion',
   'policyChanges',
   'originAway',

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { mayRemove, mayRun } from '#contract/command-rights.ts';
 import { may, type Operation } from '#contract/contract.ts';
+import { mayBackUp } from '#contract/job-rights.ts';
 import type { CommandKind } from '#domain/actions/commands/command.ts';
 import { lackOf, rightsOf, type Grants, type Lack, type Need } from '#domain/session/access/grants.ts';
 import type { Person, Rights, Role } from '#domain/session/access/roles.ts';
@@ -67,4 +68,9 @@ export function useMissingRole(operation: Operation): Role | null {
 export function useMayRemove(): boolean {
   const rights = useRights();
   return rights !== null && mayRemove(rights);
+}
+
+export function useMayBackUp(): boolean {
+  const rights = useRights();
+  return rights !== null && mayBackUp(rights);
 }

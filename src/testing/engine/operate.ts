@@ -12,6 +12,7 @@ import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import type { EngineDeps } from '#engine/deps.ts';
 import { connectTransport } from '#transport/connect.ts';
 import { prove, summarizeOutcome } from '#testing/proofs.ts';
+import { clientPage } from './client-page.ts';
 import { startTestPage, type TestPage } from './test-page.ts';
 
 /** A stream replica as reported by its server's monitoring port, independent of the code under test. */
@@ -149,16 +150,17 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     return { page, row, until, streams };
   }
 
-  /** Waits until the plan is allowed and returns it. */
+  /** Waits until the plan is allowed and returns it. Signs in to the account where the dialog would ask for that. */
   async function permitted(page: TestPage, command: Command): Promise<Plan> {
     return waitFor(
       async () => {
         const plan = await page.call('planCommand', command);
         if (!plan.ok) throw new Error(plan.error.code);
         if (plan.value.permit.kind === 'allowed') return plan.value;
+        if (plan.value.permit.reason === 'backupNeedsConnection') await clientPage(page, 'APP', cluster().logins.app);
         throw new Error(`${plan.value.permit.reason}: ${JSON.stringify(plan.value.effect)}`);
       },
-      { what: `a permit for ${JSON.stringify(command)}`, timeoutMs: 60_000 },
+      { what: `a permit for ${JSON.stringify(command)}`, timeoutMs: 90_000 },
     );
   }
 

@@ -25,7 +25,7 @@ export async function served(...args: Parameters<typeof serveCluster>) {
       const made = await plan(command);
       expect(made.permit, JSON.stringify(made.effect)).toEqual({ kind: 'allowed' });
       return made;
-    }, 30_000);
+    }, 90_000);
     const outcome = await (await commands()).run(allowed, new AbortController().signal);
     expect(outcome).toMatchObject({ value: { kind: 'verified' } });
     return allowed;

@@ -61,7 +61,7 @@ export interface Kill {
 }
 
 export interface JudgedPlan extends Partial<
-  Pick<Plan, 'effect' | 'risk' | 'removes' | 'losesPositions' | 'mayThinReplica' | 'detour'>
+  Pick<Plan, 'effect' | 'backsUp' | 'removes' | 'losesPositions' | 'mayThinReplica' | 'detour'>
 > {
   readonly permit: { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly reason: string };
   /** It says that each consumer continues from its ack floor. */

@@ -200,10 +200,10 @@ describe('consumers', () => {
 
 describe('kills', () => {
   const emptied = { left: [], kill: crash, replicas: elsewhere };
-  const plan = { risk: 'crashDuringMove' } as const;
+  const plan = { backsUp: true } as const;
   const outcome = notVerified('dataMissing');
 
-  it('accepts a named risk only with a crash, and never as verified', () => {
+  it('accepts the loss of a backed-up stream only with a crash, and never as verified', () => {
     expect(broken(move, { ...emptied, plan, outcome })).toEqual([]);
     expect(broken(move, { ...emptied, plan })).toEqual(['verifiedAfterLoss']);
     expect(broken(move, { ...emptied, outcome })).toEqual(['unnamedLoss']);
@@ -212,8 +212,8 @@ describe('kills', () => {
 
   it('accepts a loss by a crash after the outcome only for a risk that lasts', () => {
     const later = { ...emptied, kill: { ...crash, at: 6000 } };
-    expect(broken(move, { ...later, plan: { risk: 'crashAfterUpdate' } })).toEqual([]);
-    expect(broken(move, { ...later, plan: { risk: 'crashDuringScaling' } })).toEqual(['verifiedAfterLoss']);
+    expect(broken(move, { ...later, plan })).toEqual([]);
+    expect(broken({ kind: 'streamScale', replicas: 1 }, { ...later, plan })).toEqual(['verifiedAfterLoss']);
   });
 
   it('blames the kill only if the single replica was in the memory of that server', () => {
@@ -243,7 +243,7 @@ describe('kills', () => {
   });
 
   it('holds a stream that 2.11 has forgotten against an outcome only if its server was back by then', () => {
-    const story = { kill: crash, plan: { risk: 'crashAfterUpdate' } } as const;
+    const story = { kill: crash } as const;
     const evidence = { ...evidenceOf({ kind: 'streamScale', replicas: 1 }, story), version: '2.11.17' };
     const after = { config: null, ids: [], replicas: [], failure: 'timeout' };
     const endedAt = (ended: number) => judge({ ...evidence, after, times: { ...evidence.times, ended } }).breaches;

@@ -56,7 +56,7 @@ function hasOtherGround(evidence: Evidence): boolean {
 /** Returns a breach, or the excuse. */
 function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   const { plan, outcome, kill, times, case: scene } = evidence;
-  const { effect, risk, losesPositions = [], mayThinReplica = [] } = plan;
+  const { effect, backsUp = false, losesPositions = [], mayThinReplica = [] } = plan;
   if (wasSent(evidence)) {
     if (effect?.kind === 'serverGoes' && effect.lost.some(({ name }) => name === scene.name))
       return 'the plan named the stream';
@@ -71,22 +71,23 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
   const isOfNewReplica = loss.kind === 'replica' && loss.server !== undefined && !scene.members.includes(loss.server);
-  if (mayThinReplica.some(isOfCopying) && isOfNewReplica && !isVerified) return 'the plan named the new replica';
+  // Before 2.11, a new replica of an R1 stream can start at a message that arrives before its copy has begun.
+  const isScaling = 'num_replicas' in streamChangeOf(scene.wish);
+  const mayStartLate = backsUp && isScaling && scene.members.length === 1 && /^2\.(9|10)\./.test(evidence.version);
+  if ((mayThinReplica.includes('newReplica') || mayStartLate) && isOfNewReplica && !isVerified)
+    return 'the plan named the new replica';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
-  // The other risks are also of a crash soon after the change. On 2.11 any change has that risk, but a plan names only one.
-  const isBrief =
-    (risk === 'crashDuringScaling' || risk === 'crashDuringScalingDown') && !evidence.version.startsWith('2.11.');
-  const isAtRisk = risk !== undefined && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
+  // A move can also be lost in a crash soon after it, and on 2.11 any change can.
+  const isBrief = isScaling && !evidence.version.startsWith('2.11.');
+  const isAtRisk = backsUp && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
   const isOfKilled = wasSent(evidence) && kill?.servers.some((server) => server === loss.server) === true;
-  const named = isAtRisk ? risk : isOfKilled ? mayThinReplica.find((cause) => !isOfCopying(cause)) : undefined;
+  const named = isAtRisk ? 'a backup' : isOfKilled ? mayThinReplica.find((cause) => cause !== 'newReplica') : undefined;
   const excuse = reasonOfKill(evidence, loss) ?? (named === undefined ? null : `the plan named ${named}`);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
   const isChecked = changesPeers(scene.wish) || (loss.kind === 'replica' && deletesOriginal(scene.wish));
   const vouches = isVerified && isChecked && isKillDuring && couldBeSeen(evidence, loss);
   return vouches ? { rule: 'verifiedAfterLoss', text: `${loss.text}; ${excuse}` } : excuse;
 }
-
-const isOfCopying = (cause: string) => cause === 'newReplica' || cause === 'earlyWrite';
 
 export const unfinishedCopy = 'a new replica had not caught up, and the change was not verified';
 

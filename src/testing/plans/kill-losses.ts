@@ -1,5 +1,5 @@
 /** What a kill loses by itself, whatever Conclave does. Each reason is as narrow as the servers' guarantees. */
-import { isHandover, type PlanCase, type Wish } from './case.ts';
+import { isHandover, streamChangeOf, type PlanCase, type Wish } from './case.ts';
 import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence.ts';
 
 export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastSentAt = 0 }: FoundLoss): string | null {
@@ -16,8 +16,8 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastS
   const hasNewConsumers = widensInterest(scene.wish) || scene.readers.some(({ name }) => isInMemory(scene, name));
   if ((kind === 'replica' || isThinned) && isOnKilled && isInterest && hasNewConsumers)
     return 'a restarted replica of an interest stream did not know its consumers';
-  if (kind === 'replica' && isOnKilled && hasForgottenOneOfThree(evidence))
-    return 'a server of 2.11 forgot its replica of an updated R3 stream';
+  if (hasForgottenUpdated(evidence, consumer, kind === 'replica' && isOnKilled))
+    return 'a server of 2.11 forgot its replica of an updated stream';
   if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && isInMemory(scene, null))
     return 'a restarted replica in memory was not filled again';
   if (
@@ -82,12 +82,17 @@ function hasRefusedCounted({ version, after, plan, case: scene }: Evidence, held
   return refuses && held < after.ids.length && after.ids.length - held <= Number(plan.removes?.atMost ?? 0);
 }
 
-/** Plans name this fault only for a stream that cannot spare a replica. The others are judged by themselves. */
-function hasForgottenOneOfThree(evidence: Evidence): boolean {
-  const { version, after, case: scene } = evidence;
+/** That loses an R1 or R2 stream, and a consumer with one replica. Of a larger stream, the other replicas must be left. */
+function hasForgottenUpdated(evidence: Evidence, consumer: string | null, isOfKilledReplica: boolean): boolean {
+  const { version, kill, before, after, case: scene } = evidence;
   const isUpdated = wasSent(evidence) && ['streamUpdate', 'streamScale', 'streamMove'].includes(scene.wish.kind);
+  if (!version.startsWith('2.11.') || !isUpdated) return false;
   const left = after.replicas.filter(({ lastSeq }) => lastSeq > 0);
-  return version.startsWith('2.11.') && isUpdated && left.length >= 2 && left.length === after.replicas.length - 1;
+  const size = Number(streamChangeOf(scene.wish)['num_replicas'] ?? scene.members.length);
+  if (size < 3) return !isOfKilledReplica || left.length < after.replicas.length;
+  const [only, ...others] = consumer === null ? [] : holdersOf(before, consumer);
+  if (only !== undefined && others.length === 0 && kill?.servers.includes(only)) return true;
+  return isOfKilledReplica && left.length >= 2 && left.length === after.replicas.length - 1;
 }
 
 /** The application never learns of a delivery that the kill has swallowed, and it is the message's last. */

@@ -24,7 +24,15 @@ import type { OpenConclave, PlanWorld } from './world.ts';
 
 /** Refusals that only mean that Conclave has not yet seen what the round has done. */
 const unseen: readonly RefusalReason[] = [
-  ...(['notReported', 'noAccess', 'serverYoung', 'hasLeader', 'quorumThere', 'tooSoon'] as const),
+  ...([
+    'notReported',
+    'noAccess',
+    'serverYoung',
+    'backupNeedsConnection',
+    'hasLeader',
+    'quorumThere',
+    'tooSoon',
+  ] as const),
   ...(['serverAnswers', 'heardElsewhere', 'copyAnswers', 'notChanging', 'streamsUnknown', 'nameInUse'] as const),
 ];
 
@@ -44,6 +52,7 @@ export async function planCase(
       const made = await page.call('planCommand', command);
       if (!made.ok) throw new Error(made.error.code);
       const { permit } = made.value;
+      if (permit.kind === 'refused' && permit.reason === 'backupNeedsConnection') await conclave.client();
       const mayPass =
         permit.kind === 'refused' && (isTransientRefusal(permit.reason) || unseen.includes(permit.reason));
       return mayPass && Date.now() < deadline ? null : made.value;

@@ -52,8 +52,8 @@ export function describeBreaches({ evidence, verdict }: Trial): string {
   const { case: one, plan, kill } = evidence;
   const scene = `R${one.members.length} ${one.retention} ${one.storage}, traffic: ${one.traffic}`;
   const fault = kill === null ? 'no kill' : `${kill.servers.join(' and ')} killed`;
-  const { removes, risk, losesPositions } = plan;
-  const named = JSON.stringify({ removes, risk, losesPositions });
+  const { removes, backsUp, losesPositions } = plan;
+  const named = JSON.stringify({ removes, backsUp, losesPositions });
   return [
     `${one.name} ${JSON.stringify(one.wish)} on ${scene}, ${fault}; plan ${named}; ${resultOf(evidence)}`,
     ...verdict.breaches.map(({ rule, text }) => `    ${rule}: ${text}`),

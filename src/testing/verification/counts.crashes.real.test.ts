@@ -28,6 +28,10 @@ describe.each(testedLines('2.10'))('on %s', { timeout: 240_000 }, (line) => {
       .toEqual({ kind: 'refused', reason: 'leaderDamaged' });
 
     const commands = (await service.holder.session!.modules!.get(ActionsModule).commands())!;
+    // Scaling back from R1 takes a backup.
+    const credentials = { kind: 'password', ...cluster.logins.app } as const;
+    const signIn = { account: stream().account, urls: [], credentials, inboxPrefix: null };
+    expect(await commands.accounts.connect(signIn, new AbortController().signal)).toMatchObject({ ok: true });
     const carryOut = async (command: Command) => {
       const allowed = await vi.waitFor(async () => {
         const plan = await service.plan(command);

@@ -30,6 +30,8 @@ export interface PermitContext {
   readonly listedConsumers?: readonly ConsumerInterest[] | null;
   /** The phase of the run that has the command's stream to itself. */
   readonly run?: 'active' | 'idle' | 'over' | undefined;
+  /** The servers that have just received a replica of the command's stream. */
+  readonly newHolders?: readonly string[] | undefined;
   /** In the check before sending: the stream as it was confirmed. */
   readonly seen?: StreamIdentity | undefined;
   /** Read for a change of the replica count. */

@@ -1,6 +1,7 @@
 import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { Result } from '#lib/result.ts';
 import type { Count } from '#domain/base/count.ts';
+import type { FinishedFile } from '#domain/base/files.ts';
 import type {
   AccountId,
   ClusterName,
@@ -17,7 +18,7 @@ import type { ServerAssessment } from '#domain/cluster/model/assessment.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ConnectionFacts } from '#domain/replies/servers.ts';
 import type { AssetCommand, AssetEffect } from './asset-commands.ts';
-import type { CrashRisk, RefusalReason } from './refusal.ts';
+import type { RefusalReason } from './refusal.ts';
 
 /**
  * An action's parameters, as data. Every kind goes through the same pipeline: permit, plan, confirm, pre-flight check,
@@ -240,8 +241,8 @@ export interface Plan {
   readonly isByLeader?: true;
   /** The server that holds the grant to stop, if the plan is refused because of that. */
   readonly granted?: NonNullable<ServerAssessment['granted']> & { readonly server: ServerName };
-  /** The person who confirms the plan accepts this risk. A run does not take it. */
-  readonly risk?: CrashRisk;
+  /** A crash during the change could lose the stream, so it is backed up first. That needs the right to back up. */
+  readonly backsUp?: true;
   /** The change is made safe by Limits retention meanwhile. Its request is then one of several, and must not be sent alone. */
   readonly detour?: true;
   /** Why one replica can come to lack messages that the others keep. */
@@ -252,17 +253,16 @@ export interface Plan {
 
 /**
  * - `newReplica`: a new replica of an interest stream misses messages. Comparing the replicas afterwards shows it.
- * - `earlyWrite`: the new replica of an R1 stream starts at a message that arrives before its copy has begun.
  * - `restart`: a server that crashes soon after the change drops messages of an interest stream when it restarts.
  * - `overLimit`: the stream stays above its limit, at which a replica that is filled anew stops.
  */
-export type ThinningCause = 'newReplica' | 'earlyWrite' | 'restart' | 'overLimit';
+export type ThinningCause = 'newReplica' | 'restart' | 'overLimit';
 
 /** `notFound`: no known stream has the audit subject. `rejecting`: the latest entry was not stored. */
 export type AuditOutage = 'down' | 'notFound' | 'rejecting';
 
 /** All that the engine takes from a plan that a page returns: what to do, and the state that was confirmed. */
-export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis' | 'removes' | 'seen'> {
+export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis' | 'removes' | 'seen' | 'backsUp'> {
   /** An administrator wants it sent even if a required audit stream does not store its entry. */
   readonly emergency?: true;
 }
@@ -288,9 +288,16 @@ export type Outcome =
       readonly reason: NotVerifiedReason;
       /** The fields that differ from the request, by wire name. */
       readonly fields?: readonly string[];
+      /** Taken before the change. Only in the response to the page that asked, and in no record. */
+      readonly backup?: OfferedBackup;
     } & Rescued)
   | ({ readonly kind: 'failed'; readonly code: number | null; readonly description: string } & Rescued)
   | { readonly kind: 'aborted'; readonly reason: 'planChanged' | RefusalReason };
+
+export interface OfferedBackup {
+  readonly name: string;
+  readonly content: FinishedFile;
+}
 
 interface Rescued {
   /** Only for a rescue, which each peer decides on separately: their responses. */

@@ -1,5 +1,9 @@
-/** On these servers, a crash during the change, or soon after it, can lose all the stream's messages. */
-export type CrashRisk = 'crashDuringMove' | 'crashDuringScaling' | 'crashDuringScalingDown' | 'crashAfterUpdate';
+/** Why Conclave cannot take the backup that a change needs. */
+export type BackupObstacle = 'backupNeedsConnection' | 'backupTooLarge' | 'backupInMemory';
+
+export function isBackupObstacle(reason: RefusalReason): reason is BackupObstacle {
+  return reason === 'backupNeedsConnection' || reason === 'backupTooLarge' || reason === 'backupInMemory';
+}
 
 /** Why an action is refused. Each reason has its own message. */
 export type RefusalReason =
@@ -87,8 +91,14 @@ export type RefusalReason =
   | 'onlyCopyAtRisk'
   /** A replica of an interest stream would be without its consumers, and discard messages. */
   | 'interestAtRisk'
-  /** Only a step of a run is refused for these. */
-  | CrashRisk
+  /** A run takes no backups, because nobody is there to receive one. */
+  | 'needsBackup'
+  | BackupObstacle
+  | 'backupFailed'
+  /** The only replica that would stay is new; see the fault `newReplicaForgotten`. */
+  | 'replicaYoung'
+  /** Only in the records of earlier releases. */
+  | `crash${'DuringMove' | 'DuringScaling' | 'DuringScalingDown' | 'AfterUpdate'}`
   /** A server started too recently. */
   | 'serverYoung'
   /** The restored stream would be closed or a conversion's mirror, or its consumers paused for good. */
@@ -176,6 +186,7 @@ const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'messageUnread',
   'consumerUnread',
   'acksUnread',
+  'replicaYoung',
 ]);
 
 /** Whether it is worth retrying shortly. */

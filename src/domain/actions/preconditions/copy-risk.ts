@@ -2,9 +2,7 @@
  * Which changes of peers can lose messages because of a fault of the servers. Every action and run that copies a stream
  * to a new server asks here. docs/internals/server-facts.md has the faults and the versions that were tried.
  *
- * One fault, `crashAfterUpdate`, needs no copy: any edit will do, if the stream cannot spare a replica afterwards.
- *
- * A change is safe from all the others if the replicas that stay are a quorum of the stream as it will be: the servers then
+ * A change is safe if the replicas that stay are a quorum of the stream as it will be: the servers then
  * never have to rely on a replica that is still empty. That holds when one replica of an R3 stream moves, or when R3
  * becomes R5. It does not hold when an R1 or R2 stream moves, or when R1 becomes R3.
  *
@@ -13,37 +11,28 @@
  * come to a new replica too late, and a leader that is leaving stays the source of the copy although a quorum remains.
  * With a crash, scaling such a stream from two replicas to one has that fault too.
  */
+import { approximate } from '#domain/base/count.ts';
+import { maxBackupBytes } from '#domain/base/files.ts';
 import type { AccountId, DomainName, ServerName } from '#domain/base/ids.ts';
 import type { Fault } from '#domain/base/server-faults.ts';
-import { hasFault } from '#domain/base/version.ts';
+import { hasFault, isKnownToLack } from '#domain/base/version.ts';
 import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { quorumOf } from '#domain/cluster/raft/quorum.ts';
+import { anyServerHas } from '#domain/actions/commands/action.ts';
 import type { Plan } from '#domain/actions/commands/command.ts';
-import type { CrashRisk } from '#domain/actions/commands/refusal.ts';
+import { isTransientRefusal, type BackupObstacle, type RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { detourObstacle } from './detour.ts';
 import { isInSync, leaderOf } from './group.ts';
 import { thinningCauses } from './thinning.ts';
 
 /**
- * Unless a detour avoids it, a run leaves out a stream with any of these, and a single action is refused or, for
- * a {@link CrashRisk}, names it.
+ * Unless a detour avoids it, a run leaves out a stream with any of these. A single action is refused too, except for
+ * `needsBackup`: that fault needs a crash, and a backup is taken first.
  */
-export type CopyRisk = (typeof copyRisks)[number];
-const copyRisks = [
-  'interestAtRisk',
-  'onlyCopyAtRisk',
-  'crashDuringMove',
-  'crashDuringScaling',
-  'crashDuringScalingDown',
-  'crashAfterUpdate',
-] as const;
+export type CopyRisk = 'interestAtRisk' | 'onlyCopyAtRisk' | 'needsBackup';
 
 export function isCopyRisk(reason: string): reason is CopyRisk {
-  return copyRisks.some((risk) => risk === reason);
-}
-
-export function isCrashRisk(reason: string): reason is CrashRisk {
-  return isCopyRisk(reason) && reason !== 'interestAtRisk' && reason !== 'onlyCopyAtRisk';
+  return reason === 'interestAtRisk' || reason === 'onlyCopyAtRisk' || reason === 'needsBackup';
 }
 
 export interface StreamAtRisk {
@@ -105,11 +94,10 @@ export function editing(stream: StreamModel, changes: readonly EditedField[], si
 /** Judges changes of peers by the versions of the servers, which it reads once for any number of streams. */
 export class CopyRisks {
   readonly #versions = new Map<DomainName, Set<string | null>>();
-  /** The accounts whose streams Conclave can edit. */
-  readonly #editable = new Set<AccountId>();
+  readonly #access = new Map<AccountId, AccountModel['access']>();
 
   constructor(servers: Iterable<ServerModel>, accounts: Iterable<Pick<AccountModel, 'id' | 'access'>>) {
-    for (const { id, access } of accounts) if (access === 'prefix' || access === 'connection') this.#editable.add(id);
+    for (const { id, access } of accounts) this.#access.set(id, access);
     for (const { domain, version, jetstream } of servers)
       if (jetstream !== false) this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(version));
   }
@@ -123,40 +111,45 @@ export class CopyRisks {
   /** Whether the change needs a detour, and can take one. */
   takesDetour(stream: StreamModel, change: PeerChange): boolean {
     const { account, domain, config, replicas } = stream;
-    if (config?.retention !== 'interest' || change.changesMore || !this.#editable.has(account)) return false;
+    const access = this.#access.get(account);
+    const isEditable = access === 'prefix' || access === 'connection';
+    if (config?.retention !== 'interest' || change.changesMore || !isEditable) return false;
     // With a quorum in place, the fault of 2.15 needs a crash or an election as well. The detour is taken all the same.
     const takesLeader = change.kind === 'move';
     const judged = change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader };
-    const risk = this.#ofCopying(stream, judged);
+    const risk = this.ofOneRequest(stream, judged);
     // A detour waits for every replica, so it is not taken to get rid of one that is behind.
-    const isNeeded = risk === 'interestAtRisk' || (risk === 'crashDuringScalingDown' && replicas.every(isInSync));
+    const isNeeded =
+      risk === 'interestAtRisk' || (risk !== null && change.size < replicas.length && replicas.every(isInSync));
     return isNeeded && detourObstacle(stream) === null && !this.#anyHas(domain, 'moveForgotten');
   }
 
   /** The risk of making the change with one request, as other tools do. */
-  ofOneRequest(stream: StreamModel, change: PeerChange): CopyRisk | null {
-    return this.#ofCopying(stream, change) ?? this.#ofUpdating(stream, change);
-  }
-
-  #ofUpdating({ domain, cluster }: StreamModel, { size }: PeerChange): CopyRisk | null {
-    const cannotSpareOne = cluster !== null && size === quorumOf(size);
-    return cannotSpareOne && this.#anyHas(domain, 'updateForgotten') ? 'crashAfterUpdate' : null;
-  }
-
-  #ofCopying(
+  ofOneRequest(
     { domain, config, replicas }: StreamModel,
     { kind, kept, size, takesLeader = false, switchesInterest = false }: PeerChange,
   ): CopyRisk | null {
     const isInterest = config?.retention === 'interest' || switchesInterest;
     const hasNewerFault = isInterest && this.#anyHas(domain, 'interestCopy');
-    if (hasNewerFault && kind === 'scale' && size === 1 && replicas.length === 2) return 'crashDuringScalingDown';
+    if (hasNewerFault && kind === 'scale' && size === 1 && replicas.length === 2) return 'needsBackup';
     if (kept >= quorumOf(size)) return hasNewerFault && takesLeader ? 'interestAtRisk' : null;
     if (hasNewerFault || (isInterest && kind === 'move')) return 'interestAtRisk';
     if (kind === 'scale')
-      return this.#anyHas(domain, kept === 1 ? 'crashDuringCopy' : 'emptyVotes') ? 'crashDuringScaling' : null;
+      return this.#anyHas(domain, kept === 1 ? 'crashDuringCopy' : 'emptyVotes') ? 'needsBackup' : null;
     if (size > 1) return null;
     if (this.#anyHas(domain, 'moveForgotten')) return 'onlyCopyAtRisk';
-    return this.#anyHas(domain, 'crashDuringCopy') ? 'crashDuringMove' : null;
+    return this.#anyHas(domain, 'crashDuringCopy') ? 'needsBackup' : null;
+  }
+
+  /** Why the change is refused to a single action. */
+  refusalOf(stream: StreamModel, change: PeerChange): Exclude<CopyRisk, 'needsBackup'> | BackupObstacle | null {
+    const { account, domain, config, state } = stream;
+    const risk = this.of(stream, change);
+    if (risk !== 'needsBackup') return risk;
+    const isOld = [...(this.#versions.get(domain) ?? [])].some((version) => isKnownToLack(version, 'messageBackups'));
+    if (isOld && config?.storage === 'memory') return 'backupInMemory';
+    if (approximate(state?.bytes ?? 0) > maxBackupBytes) return 'backupTooLarge';
+    return this.#access.get(account) === 'connection' ? null : 'backupNeedsConnection';
   }
 
   /** Any server of the domain may get the replica or lead the meta group, even one that does not respond now. */
@@ -165,24 +158,46 @@ export class CopyRisks {
   }
 }
 
-/** If this change is unsafe, adds a detour to its plan and any risk that a person still has to accept, or refuses it. */
-export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamModel, change: PeerChange): Plan {
+/**
+ * If this change is unsafe, adds a detour or a backup to its plan, or refuses it. `newHolders`: the servers that have
+ * just received a replica.
+ */
+export function withCopyRisk(
+  given: Plan,
+  model: ClusterModel,
+  stream: StreamModel,
+  change: PeerChange,
+  newHolders: readonly string[] = [],
+): Plan {
+  const risks = new CopyRisks(model.servers.values(), model.accounts.values());
+  // Also for a refused plan, because the check before sending waits out a refusal that passes.
+  const plan: Plan = risks.of(stream, change) === 'needsBackup' ? { ...given, backsUp: true } : given;
   // Without access to the account, the plan still gives a person the command to run by hand.
   if (plan.permit.kind === 'refused' && plan.permit.reason !== 'noAccess') return plan;
-  const risks = new CopyRisks(model.servers.values(), model.accounts.values());
-  const risk = stream.config === null && change.kind !== 'edit' ? 'configUnread' : risks.of(stream, change);
-  if (risk !== null && !isCrashRisk(risk)) return { ...plan, permit: { kind: 'refused', reason: risk } };
+  if (stream.config === null && change.kind !== 'edit') return refused(plan, 'configUnread');
+  // Scaling to one replica keeps the leader's.
+  const keepsNew = change.size === 1 && stream.replicas.length > 1 && newHolders.includes(leaderOf(stream) ?? '');
+  if (change.kind === 'scale' && keepsNew && anyServerHas(model, stream.domain, 'newReplicaForgotten'))
+    return refused(plan, 'replicaYoung');
   const isDetour = risks.takesDetour(stream, change);
   const causes = thinningCauses(model, stream, change).filter((cause) => !isDetour || cause !== 'newReplica');
-  const named = { ...plan, ...(risk !== null && { risk }), ...(causes.length > 0 && { mayThinReplica: causes }) };
-  // No single command is safe to run by hand.
-  return isDetour ? { ...named, detour: true, cli: '', olderCli: '' } : named;
+  const safe: Plan = {
+    ...plan,
+    ...(causes.length > 0 && { mayThinReplica: causes }),
+    // No single command is safe to run by hand.
+    ...(isDetour && { detour: true, cli: '', olderCli: '' }),
+  };
+  const reason = risks.refusalOf(stream, change);
+  return reason === null ? safe : refused(safe, reason);
 }
 
-/** A risk is accepted for one stream at a time, so a run is refused what a single action may do. */
 export function asStepOfRun(plan: Plan): Plan {
-  const { permit, risk } = plan;
-  return permit.kind === 'allowed' && risk !== undefined
-    ? { ...plan, permit: { kind: 'refused', reason: risk } }
+  const { permit, backsUp } = plan;
+  return backsUp && (permit.kind === 'allowed' || !isTransientRefusal(permit.reason))
+    ? refused(plan, 'needsBackup')
     : plan;
+}
+
+function refused(plan: Plan, reason: RefusalReason): Plan {
+  return { ...plan, permit: { kind: 'refused', reason } };
 }

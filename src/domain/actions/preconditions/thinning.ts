@@ -1,5 +1,5 @@
 /** How a change can leave one replica without messages that the others keep. A plan names these, and goes ahead. */
-import { hasFault } from '#domain/base/version.ts';
+import { isKnownToHave } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { exceeds } from '#domain/config/stream/context.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
@@ -18,11 +18,9 @@ export function thinningCauses(
 ): readonly ThinningCause[] {
   const isInterest = config?.retention === 'interest' || switchesInterest;
   const versions = replicas.map(({ server }) => server && servers.get(server)?.version);
-  const isOld = versions.some((version) => hasFault(version, 'scaleUpSkips'));
-  const isFaulty = isInterest && versions.some((version) => hasFault(version, 'updateThins'));
+  const isFaulty = isInterest && versions.some((version) => isKnownToHave(version, 'updateThins'));
   return [
     ...(isInterest && kept < size ? (['newReplica'] as const) : []),
-    ...(isOld && replicas.length === 1 && size > 1 ? (['earlyWrite'] as const) : []),
     ...(isFaulty && size > 1 && (state?.consumers ?? 2) > 1 ? (['restart'] as const) : []),
   ];
 }

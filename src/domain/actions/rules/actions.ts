@@ -144,7 +144,7 @@ export function isByPreflight({ kind }: Command): boolean {
 
 /** Why a later plan for the same command is not the one that was confirmed, or `null`. */
 export function departureFrom(confirmed: ConfirmedPlan, later: Plan): RefusalReason | 'planChanged' | null {
-  if (!isOnSameBasis(confirmed, later)) return 'planChanged';
+  if (!isOnSameBasis(confirmed, later) || (later.backsUp && !confirmed.backsUp)) return 'planChanged';
   const { command, seen, removes } = confirmed;
   const sameness = seen && later.seen ? streamSince(seen, later.seen) : 'same';
   if (sameness !== 'same') return sameness === 'replaced' ? 'streamReplaced' : 'planChanged';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '#testing/builders.ts';
 import { modelOf } from '#testing/replay.ts';
+import { maxBackupBytes } from '#domain/base/files.ts';
 import { accountId, domainName, serverName, streamKey, streamName } from '#domain/base/ids.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { emptyComparison, type ConfigComparison } from '#domain/config/schema/compare-config.ts';
@@ -11,7 +12,7 @@ import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
 import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
 import { evacuation } from '#domain/actions/evacuation/plan.ts';
 import { thinningCauses } from '#domain/actions/preconditions/thinning.ts';
-import { planCommand } from './actions.ts';
+import { departureFrom, planCommand } from './actions.ts';
 
 const [domain, n1] = [domainName(''), serverName('n1')];
 const stream = streamKey(domain, accountId('APP'), streamName('S'));
@@ -24,10 +25,8 @@ type Retention = 'limits' | 'interest' | 'workqueue';
 function cluster(version: string, retention: Retention, replicas: number, streams = ['S']): ClusterModel {
   const servers = names.reduce((all, name) => all.changeServer(name, { version }), six);
   const spec = { config: true, retention };
-  return modelOf(
-    streams.reduce((all, name) => all.withStream(name, names.slice(0, replicas), spec), servers).poll(0),
-    200,
-  );
+  const full = streams.reduce((all, name) => all.withStream(name, names.slice(0, replicas), spec), servers);
+  return modelOf(full.poll(0), 200);
 }
 
 function withServer(model: ClusterModel, name: string, change: Partial<ServerModel>): ClusterModel {
@@ -35,11 +34,12 @@ function withServer(model: ClusterModel, name: string, change: Partial<ServerMod
   return { ...model, servers: new Map(model.servers).set(server.name, { ...server, ...change }) };
 }
 
-/** The refusal, or else the risk that the plan names. */
+/** The refusal, or whether the change needs a backup. Conclave has no connection to the account, and cannot take one. */
 function verdict(model: ClusterModel, command: Command, preflight: PreflightResult = { kind: 'nothing' }): string {
   const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'], preflight };
-  const { permit, risk } = planCommand(model, command, context);
-  return permit.kind === 'refused' ? `refused: ${permit.reason}` : (risk ?? 'safe');
+  const { permit, backsUp } = planCommand(model, command, context);
+  if (permit.kind === 'allowed') return 'safe';
+  return backsUp && permit.reason === 'backupNeedsConnection' ? 'needsBackup' : `refused: ${permit.reason}`;
 }
 
 const sizeIn = (model: ClusterModel) => model.streams.get(stream)!.replicas.length;
@@ -77,8 +77,8 @@ describe('moving a replica', () => {
     ['2.14.10', 'interest', 3, 'safe'],
     ['2.14.10', 'interest', 2, 'refused: interestAtRisk'],
     ['2.9.10', 'interest', 1, 'refused: interestAtRisk'],
-    ['2.12.15', 'limits', 1, 'crashDuringMove'],
-    ['2.10.9', 'workqueue', 1, 'crashDuringMove'],
+    ['2.12.15', 'limits', 1, 'needsBackup'],
+    ['2.10.9', 'workqueue', 1, 'needsBackup'],
     ['2.10.8', 'limits', 1, 'refused: onlyCopyAtRisk'],
     ['2.10.8', 'limits', 3, 'safe'],
   ] as const)('on %s, with %s retention and R%i: %s', (version, retention, replicas, expected) => {
@@ -115,17 +115,16 @@ describe('scaling, by its own action or in the editor', () => {
     ['2.15.3', 'interest', 2, 3, 'safe'],
     ['2.15.3', 'interest', 3, 5, 'safe'],
     ['2.15.3', 'interest', 3, 1, 'safe'],
-    ['2.15.3', 'interest', 2, 1, 'crashDuringScalingDown'],
+    ['2.15.3', 'interest', 2, 1, 'needsBackup'],
     ['2.15.3', 'limits', 2, 1, 'safe'],
     ['2.14.10', 'interest', 2, 1, 'safe'],
     ['2.15.3', 'limits', 1, 3, 'safe'],
-    ['2.14.10', 'interest', 1, 3, 'crashDuringScaling'],
+    ['2.14.10', 'interest', 1, 3, 'needsBackup'],
     ['2.12.1', 'interest', 2, 5, 'safe'],
-    ['2.12.2', 'limits', 3, 1, 'crashAfterUpdate'],
-    ['2.12.3', 'limits', 3, 1, 'safe'],
-    ['2.11.17', 'limits', 1, 3, 'crashDuringScaling'],
-    ['2.10.27', 'limits', 1, 2, 'crashDuringScaling'],
-    ['2.10.27', 'limits', 2, 5, 'crashDuringScaling'],
+    ['2.12.2', 'limits', 3, 1, 'safe'],
+    ['2.11.17', 'limits', 1, 3, 'needsBackup'],
+    ['2.10.27', 'limits', 1, 2, 'needsBackup'],
+    ['2.10.27', 'limits', 2, 5, 'needsBackup'],
     ['2.10.27', 'limits', 3, 5, 'safe'],
   ] as const)('on %s, with %s retention, from R%i to R%i: %s', (version, retention, from, to, expected) => {
     const model = cluster(version, retention, from);
@@ -140,17 +139,11 @@ describe('the editor', () => {
     expect(edit(cluster('2.15.3', 'interest', 3), placed)).toBe('refused: interestAtRisk');
     expect(edit(cluster('2.12.15', 'interest', 3), placed)).toBe('refused: interestAtRisk');
     expect(edit(cluster('2.15.3', 'limits', 3), placed)).toBe('safe');
-    expect(edit(cluster('2.14.10', 'limits', 1), placed)).toBe('crashDuringMove');
+    expect(edit(cluster('2.14.10', 'limits', 1), placed)).toBe('needsBackup');
   });
 
-  it.each([
-    ['2.10.27', 1, 'safe'],
-    ['2.11.17', 1, 'crashAfterUpdate'],
-    ['2.11.17', 2, 'crashAfterUpdate'],
-    ['2.11.17', 3, 'safe'],
-    ['2.12.15', 1, 'safe'],
-  ])('on %s takes any other edit of an R%i stream as %s', (version, replicas, expected) => {
-    expect(edit(cluster(version, 'limits', replicas), { description: '"Orders"' })).toBe(expected);
+  it.each([1, 2, 3])('takes any other edit of an R%i stream as it is, also where a crash forgets it', (replicas) => {
+    expect(edit(cluster('2.11.17', 'limits', replicas), { description: '"Orders"' })).toBe('safe');
   });
 
   it('removes a placement, which moves nothing', () => {
@@ -179,7 +172,7 @@ describe('servers of several versions', () => {
     expect(scale(withServer(cluster('2.14.10', 'interest', 2), 'n6', { version: '2.15.3' }), 4)).toBe(
       'refused: interestAtRisk',
     );
-    expect(move(withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: '2.14.10' }))).toBe('crashDuringMove');
+    expect(move(withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: '2.14.10' }))).toBe('needsBackup');
   });
 
   it('have every fault if a version is unknown', () => {
@@ -193,24 +186,21 @@ describe('servers of several versions', () => {
     const withSilent = (version: string, replicas: number) =>
       withServer(cluster('2.15.3', 'limits', replicas), 'n6', { version, presence });
     expect(presence.kind).not.toBe('answering');
-    expect(move(withSilent('2.14.10', 1))).toBe('crashDuringMove');
-    expect(edit(withSilent('2.11.17', 2), { description: '"Orders"' })).toBe('crashAfterUpdate');
+    expect(move(withSilent('2.14.10', 1))).toBe('needsBackup');
+    expect(edit(withSilent('2.11.17', 2), { description: '"Orders"' })).toBe('safe');
   });
 
-  it.each([null, 'dev'])('may forget an updated stream, or thin a replica, if a version is %s', (version) => {
+  it.each([null, 'dev'])('take an ordinary edit without a word if a version is %s', (version) => {
     const unknown = (retention: Retention) => withServer(cluster('2.15.3', retention, 1), 'n1', { version });
-    expect(edit(unknown('limits'), { description: '"Orders"' })).toBe('crashAfterUpdate');
+    expect(edit(unknown('limits'), { description: '"Orders"' })).toBe('safe');
     const model = unknown('interest');
     const shared = { ...model.streams.get(stream)!, state: null };
-    expect(thinningCauses(model, shared, { kept: 1, size: 3 })).toEqual(['newReplica', 'earlyWrite', 'restart']);
+    expect(thinningCauses(model, shared, { kept: 1, size: 3 })).toEqual(['newReplica']);
   });
 
   it('include one that an ordinary user knows only from the leaders', () => {
     const model = withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: null, isByLeaders: true });
-    expect([scale(model, 3), edit(model, { description: '"Orders"' })]).toEqual([
-      'crashDuringScaling',
-      'crashAfterUpdate',
-    ]);
+    expect([scale(model, 3), edit(model, { description: '"Orders"' })]).toEqual(['needsBackup', 'safe']);
   });
 
   it.each([{ domain: domainName('edge') }, { jetstream: false }])('do not include one with %j', (elsewhere) => {
@@ -218,13 +208,45 @@ describe('servers of several versions', () => {
   });
 });
 
-it.for([
-  ['2.10.27', 1, ['earlyWrite']],
-  ['2.10.27', 2, undefined],
-  ['2.11.17', 1, undefined],
-] as const)('on %s, scaling R%i to R3 names as the causes of a short replica: %j', ([version, replicas, causes]) => {
-  const preflight = { kind: 'streamConfig', replicas, rest: '{"name":"S"}' } as const;
+function planScaling(model: ClusterModel, replicas: number, newHolders: readonly string[] = []) {
+  const preflight = { kind: 'streamConfig', replicas: sizeIn(model), rest: '{"name":"S"}' } as const;
   const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'], preflight };
-  const plan = planCommand(cluster(version, 'limits', replicas), { kind: 'streamScale', stream, replicas: 3 }, context);
-  expect(plan.mayThinReplica).toEqual(causes);
+  return planCommand(model, { kind: 'streamScale', stream, replicas }, { ...context, newHolders });
+}
+
+describe('a change that needs a backup', () => {
+  function scaleUp(version: string | null, access: 'prefix' | 'connection', storage: 'file' | 'memory', bytes: number) {
+    const model = withServer(cluster('2.15.3', 'limits', 1), 'n6', { version });
+    const row = model.streams.get(stream)!;
+    const changed = { ...row, config: { ...row.config!, storage }, state: { ...row.state!, bytes } };
+    const accounts = new Map([...model.accounts].map(([id, account]) => [id, { ...account, access }]));
+    return planScaling({ ...model, accounts, streams: new Map([[stream, changed]]) }, 3);
+  }
+
+  it.each([
+    ['2.14.10', 'connection', 'file', maxBackupBytes, null],
+    ['2.14.10', 'prefix', 'file', 1, 'backupNeedsConnection'],
+    ['2.14.10', 'connection', 'file', maxBackupBytes + 1, 'backupTooLarge'],
+    ['2.14.10', 'connection', 'memory', 1, 'backupInMemory'],
+    [null, 'connection', 'memory', 1, null],
+  ] as const)('on %s by %s, in %s with %d bytes, is refused for %s', (version, access, storage, bytes, reason) => {
+    const { permit, backsUp, cli } = scaleUp(version, access, storage, bytes);
+    expect([permit.kind === 'refused' ? permit.reason : null, backsUp]).toEqual([reason, true]);
+    expect(cli).toContain('stream edit');
+  });
+
+  it('is not sent if it was confirmed without one', () => {
+    const plan = scaleUp('2.14.10', 'connection', 'file', 1);
+    const { command, basis } = plan;
+    expect([departureFrom(plan, plan), departureFrom({ command, basis }, plan)]).toEqual([null, 'planChanged']);
+  });
+});
+
+it.each([
+  ['2.14.10', 1, 'n1', { kind: 'refused', reason: 'replicaYoung' }],
+  ['2.14.10', 1, 'n2', { kind: 'allowed' }],
+  ['2.14.10', 2, 'n1', { kind: 'allowed' }],
+  ['2.15.3', 1, 'n1', { kind: 'allowed' }],
+])('on %s, scaling down to R%i while the replica on %s is new: %j', (version, replicas, server, permit) => {
+  expect(planScaling(cluster(version, 'limits', 3), replicas, [server]).permit).toEqual(permit);
 });

@@ -26,7 +26,7 @@ function cluster(version: string, config: Partial<ReportedStreamConfig> = {}, on
   const model = modelOf(full.poll(0), 200);
   return {
     ...model,
-    accounts: new Map([[account, { ...model.accounts.get(account)!, access: 'prefix' }]]),
+    accounts: new Map([[account, { ...model.accounts.get(account)!, access: 'connection' }]]),
     streams: new Map([...model.streams].map(([key, one]) => [key, { ...one, config: { ...one.config!, ...config } }])),
   };
 }
@@ -40,10 +40,10 @@ const planOf = (model: ClusterModel, command: Command = move) =>
   });
 
 function way(model: ClusterModel, command?: Command): string {
-  const { permit, risk, detour } = planOf(model, command);
+  const { permit, backsUp, detour } = planOf(model, command);
   return permit.kind === 'refused'
     ? `refused: ${permit.reason}`
-    : [detour && 'detour', risk].filter(Boolean).join(' with ') || 'direct';
+    : [detour && 'detour', backsUp && 'backup'].filter(Boolean).join(' with ') || 'direct';
 }
 
 it.each([
@@ -54,7 +54,7 @@ it.each([
   ['2.15.3', { ...interest, maxMessagesPerSubject: 1000 }, 'refused: interestAtRisk'],
   ['2.15.3', { ...interest, sealed: true }, 'refused: interestAtRisk'],
   ['2.15.3', {}, 'direct'],
-  ['2.14.10', interest, 'detour with crashDuringMove'],
+  ['2.14.10', interest, 'detour with backup'],
   ['2.10.8', interest, 'refused: interestAtRisk'],
 ])('on %s, an R1 stream with %j moves by %s, also in runs', (version, config, expected) => {
   const model = cluster(version, config);
@@ -91,7 +91,7 @@ it.each([
 
 it.each([
   ['2.14.10', 'detour'],
-  ['2.11.17', 'detour with crashAfterUpdate'],
+  ['2.11.17', 'detour'],
   ['2.10.27', 'detour'],
   ['2.9.10', 'refused: interestAtRisk'],
 ])('on %s, an R2 interest stream moves by %s', (version, expected) => {
@@ -168,5 +168,5 @@ it.each([
   expect([risks.takesDetour(row, scaling(row, 1)), risks.of(row, scaling(row, 1))]).toEqual([isTaken, null]);
   const behind = { ...row, replicas: row.replicas.map((one) => ({ ...one, store: { kind: 'unknown' } as const })) };
   expect(risks.takesDetour(behind, scaling(behind, 1))).toBe(false);
-  expect(risks.of(behind, scaling(behind, 1))).toBe(isTaken ? 'crashDuringScalingDown' : null);
+  expect(risks.of(behind, scaling(behind, 1))).toBe(isTaken ? 'needsBackup' : null);
 });

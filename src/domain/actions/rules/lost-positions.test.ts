@@ -51,14 +51,7 @@ it.each<[string, Command, string, readonly string[] | undefined]>([
   ['scaling down on older servers', { kind: 'streamScale', stream, replicas: 1 }, '2.14.10', ['n2', 'n3']],
   ['scaling down on 2.15', { kind: 'streamScale', stream, replicas: 1 }, '2.15.3', undefined],
   ['scaling up', { kind: 'streamScale', stream, replicas: 5 }, '2.14.10', undefined],
-  ['moving a replica on unknown servers', { kind: 'streamMove', stream, from: n3 }, 'dev', servers],
-  ['moving a replica', { kind: 'streamMove', stream, from: n3 }, '2.14.10', undefined],
-  [
-    'moving a replica where a crash forgets updated streams',
-    { kind: 'streamMove', stream, from: n3 },
-    '2.11.17',
-    servers,
-  ],
+  ['moving a replica', { kind: 'streamMove', stream, from: n3 }, '2.11.17', undefined],
 ])('%s names the consumers that can lose their position', (_, command, version, names) => {
   expect(lostBy(command, version)).toEqual(names);
 });

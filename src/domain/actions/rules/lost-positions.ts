@@ -1,7 +1,6 @@
 import { fingerprint } from '#lib/fingerprint.ts';
 import { streamPlace, type ConsumerKey, type ServerName, type StreamKey } from '#domain/base/ids.ts';
-import { hasFault } from '#domain/base/version.ts';
-import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isLasting } from '#domain/cluster/model/consumer-plan.ts';
 import { consumersOf } from '#domain/cluster/model/stream-consumers.ts';
 import { expiresSooner } from '#domain/config/removal/consumers.ts';
@@ -43,21 +42,7 @@ function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitCon
   if (command.kind === 'streamPeerRemove')
     return byPeerRemoval(model, model.streams.get(command.stream), { server: command.server, peer: null });
   if (command.kind === 'streamCancelMove') return byCancelling(model, model.streams.get(command.stream));
-  if (!('stream' in command)) return [];
-  const isUpdate = ['streamUpdate', 'streamScale', 'streamMove'].includes(command.kind);
-  const forgotten = isUpdate ? onForgetfulServer(model, command.stream) : [];
-  return [...new Set([...forgotten, ...byScalingDown(plan, command.stream, model, preflight)])];
-}
-
-/** A server that forgets an updated stream in a crash also deletes the consumers that it alone holds. */
-function onForgetfulServer(model: ClusterModel, stream: StreamKey): readonly ConsumerKey[] {
-  // A stream without other replicas has a risk of its own.
-  if ((model.streams.get(stream)?.replicas.length ?? 0) < 2) return [];
-  const isForgetful = ({ server }: ReplicaModel) =>
-    hasFault(server && model.servers.get(server)?.version, 'updateForgotten');
-  const isExposed = ({ replicas, config }: ConsumerModel) =>
-    isLasting({ config }) && replicas.length === 1 && replicas.every(isForgetful);
-  return keysOf(consumersOf(model, stream).filter(isExposed));
+  return 'stream' in command ? byScalingDown(plan, command.stream, model, preflight) : [];
 }
 
 function byScalingDown(

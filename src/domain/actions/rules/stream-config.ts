@@ -64,7 +64,8 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
       cli: comparison?.cli ?? '',
     });
     if (!stream || comparison === null) return plan;
-    const judged = withCopyRisk(plan, model, stream, editing(stream, comparison.changes, comparison.replicas));
+    const change = editing(stream, comparison.changes, comparison.replicas);
+    const judged = withCopyRisk(plan, model, stream, change, context.newHolders);
     const edit = context.preflight?.kind === 'streamAgainst' ? context.preflight.edit : undefined;
     return edit ? withOverLimit(judged, stream, edit.after) : judged;
   },

@@ -52,7 +52,7 @@ export const streamScale: Action<Scale> = {
       cli: natsCommand('stream edit', [stream?.name ?? ''], [`--replicas=${String(command.replicas)}`, '--force']),
       madeAt: context.now,
     };
-    return stream ? withCopyRisk(plan, model, stream, scaling(stream, command.replicas)) : plan;
+    return stream ? withCopyRisk(plan, model, stream, scaling(stream, command.replicas), context.newHolders) : plan;
   },
   verdict: (model, { basis }, { stream: key, replicas }, preflight): Verification => {
     const stream = model.streams.get(key);

@@ -1,5 +1,6 @@
 import type { Commands } from '#commands/create-commands.ts';
 import type { CommandDeps } from '#commands/deps.ts';
+import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { levelOf } from '#domain/session/access/levels.ts';
@@ -10,7 +11,7 @@ import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
 import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { actorOf } from '#engine/modules/audit/audit.ts';
 import { AuditModule } from '#engine/modules/audit/module.ts';
-import { isLossRequested } from '#engine/modules/diagnosis/explaining-requests.ts';
+import { holdersSince, isLossRequested } from '#engine/modules/diagnosis/explaining-requests.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import { LeadershipsModule } from '#engine/modules/leaderships/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
@@ -45,7 +46,7 @@ export class ActionsModule implements EngineModule {
     runCommand: (plan, call) =>
       this.use((commands) =>
         commands.once(call.page, plan, async () => {
-          const ran = await this.run(plan, call, call.page.service ?? {});
+          const ran = await this.run(plan, call, call.page.service ?? {}, call.page.service);
           await commands.refresh(plan.command);
           return ran;
         }),
@@ -86,11 +87,16 @@ export class ActionsModule implements EngineModule {
   }
 
   /** Runs a plan, audited before and after. */
-  run(plan: ConfirmedPlan, { signal, sent }: OpCall, { person, tenant }: Asker): Promise<Result<Outcome, OpError>> {
+  run(
+    plan: ConfirmedPlan,
+    { signal, sent }: OpCall,
+    { person, tenant }: Asker,
+    service?: QueryingPage['service'],
+  ): Promise<Result<Outcome, OpError>> {
     const { modules, clock, onChange } = this.context;
     return this.use(async (commands) => {
       commands.onSent(plan, sent);
-      const ran = await commands.run(plan, signal, person, tenant);
+      const ran = await commands.run(plan, signal, person, tenant, service);
       if (!ran.ok) return err({ code: 'refused', reason: ran.error });
       modules.get(ActivityModule).activity.action(plan, ran.value, clock.now(), person);
       onChange();
@@ -160,6 +166,7 @@ export class ActionsModule implements EngineModule {
         report: (loss) => modules.get(DiagnosisModule).reportLoss(loss),
         isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
       },
+      holdersSince: (...asked) => holdersSince(modules.get(ActivityModule).activity.rows, ...asked),
       failures: () => modules.get(ActivityModule).failures,
       runOn: (stream) => modules.get(RunsModule).holderOf(stream),
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),

@@ -1,4 +1,4 @@
-import type { ActivityRow } from '#domain/actions/audit/activity.ts';
+import { betweenServers, type ActivityRow } from '#domain/actions/audit/activity.ts';
 import type { ActionName } from '#domain/actions/commands/action-name.ts';
 import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
@@ -26,6 +26,13 @@ const rowsAbout = groupedOnce(
 export function explainingRequests(activity: ReadonlyMap<string, ActivityRow>): DamageExplainer {
   return (stream, damage, since) =>
     rowsAbout(activity, stream).some((row) => row.at >= since - reportDelay && explains(row, damage));
+}
+
+/** The servers that have received a replica of the stream since that time, at whoever's request. */
+export function holdersSince(activity: ReadonlyMap<string, ActivityRow>, stream: StreamKey, since: number): string[] {
+  return rowsAbout(activity, stream).flatMap(({ kind, at, to }) =>
+    kind === 'streamMoved' && at >= since ? (to?.split(betweenServers) ?? []) : [],
+  );
 }
 
 const consumerActions: readonly ActionName[] = ['consumerDelete', 'consumerReset'];

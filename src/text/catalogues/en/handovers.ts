@@ -183,8 +183,6 @@ export default {
     inMemory: 'In memory, the messages are lost if all of the stream’s servers are down at once.',
     crashAfterPromotion:
       'Before 2.15, a server that crashes within about a minute of the switch may not start its replica again. A stream with fewer than three replicas is then unavailable. Any edit of the stream, such as of its description, starts the replica.',
-    crashAfterUpdate:
-      'A server of 2.11.0 to 2.12.2 that crashes within a minute of a change to a stream can lose its replica. With fewer than three replicas, that can lose the stream.',
     corePublishers:
       'A publisher that waits for acknowledgements gets an error during the pause, and can try again. Messages that are published without waiting are not stored in that time.',
     temporaryName:

@@ -11,21 +11,10 @@ export default {
     anyTool:
       'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
     newReplica:
-      'With Interest retention, a new replica can miss messages that the others keep, above all if a server crashes meanwhile. Conclave compares the replicas afterwards.',
-    earlyWrite:
-      'Before nats-server 2.11, a new replica can miss all older messages if a message is published just as an R1 stream is scaled up. The present replica keeps them, and Conclave compares the replicas afterwards.',
-    restart:
-      'On this version of nats-server, a server that crashes in the minute after this change can drop messages from its replica that one consumer has acknowledged and another still needs. The other replicas keep them.',
+      'With Interest retention, the new replica can miss messages. If Conclave reports that, repair the stream.',
+    restart: 'If one of the stream’s servers crashes in the next minute, verify the replicas afterwards.',
     overLimit:
-      'The stream holds more than this limit, and can keep it because it discards new messages. Until it is within the limit, a replica that is added or rebuilt stops there, and lacks the newest messages.',
-    crashDuringMove:
-      'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, or its new server in the minute after it, even with an intact disk.',
-    crashDuringScaling:
-      'On these versions of nats-server, this stream can lose all its messages, or its consumers their positions, if one of its servers crashes before the new replicas are in sync, even with an intact disk.',
-    crashDuringScalingDown:
-      'From nats-server 2.15 on, a stream with Interest retention can lose messages that a consumer needs if one of its servers crashes while it is scaled from R2 to R1.',
-    crashAfterUpdate:
-      'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after any change to a stream can delete its replica when it restarts. An R1 stream is then gone, and an R2 stream has no leader.',
+      'The stream holds more than this limit. Bring it within the limit before you add, move or rebuild a replica, which would lack the newest messages.',
   },
   obstacle: {
     lead: 'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here.',
@@ -51,8 +40,12 @@ export default {
     setBack: 'Set back temporary settings…',
   },
   backup: {
-    title: 'Back up the stream first',
-    how: 'Use the nats CLI to save a backup to a directory:',
+    first: 'Conclave backs up the stream first.',
+    beforeScalingBack: 'Conclave backs up the stream before it scales it back.',
+    needsRight: 'This change needs a backup, and so the right to read messages.',
+    byHand: 'Back up first',
+    offered: 'The backup from before the change is in your downloads.',
+    expired: 'The service no longer has the backup from before the change.',
   },
   tagged: 'The replica can only move to a server tagged {{tag}}. The stream’s placement settings do not change.',
   notByName:

@@ -23,17 +23,25 @@ export default {
   returnUncertain:
     'The stream has no leader, and the replicas it would roll back to may be on servers that are not responding. Start those servers first.',
   onlyCopyAtRisk:
-    'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or back up the stream and add replicas first.',
+    'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or add replicas first.',
   interestAtRisk:
     'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs nats-server 2.10.9 or newer, access to the account, half of the stream’s limits on messages and bytes free, and room in them for its recent messages, no limit for each subject, and an edit that changes nothing else. With three or more replicas, a follower can move without that, so let the leader step down first. Otherwise, sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
-  crashDuringMove:
-    'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page.',
-  crashDuringScaling:
-    'Before nats-server 2.15, an R1 stream that gets more replicas, and before 2.12 any stream that at least doubles them, can lose all its messages if a server crashes before the new ones are in sync. Back up such a stream, and scale it from its own page.',
-  crashDuringScalingDown:
-    'From nats-server 2.15 on, a stream with Interest retention can lose messages if a server crashes while it is scaled from R2 to R1. Back up such a stream, and scale it from its own page.',
-  crashAfterUpdate:
-    'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after a change to a stream can delete its replica, which an R1 or R2 stream cannot spare. Back up such a stream, and change it from its own page.',
+  needsBackup:
+    'On these versions of nats-server, a crash during this change can lose the stream’s messages. Make the change from the stream’s own page, where Conclave backs it up first.',
+  backupNeedsConnection:
+    'A crash during this change can lose the stream’s messages, so Conclave backs it up first. Sign in to its account for that.',
+  backupTooLarge:
+    'A crash during this change can lose the stream’s messages, and it is too large for Conclave to back up first. Bring it below 4 GiB, or use the nats CLI.',
+  backupInMemory:
+    'A crash during this change can lose the stream’s messages, and servers before 2.15 cannot back up a stream in memory. Upgrade them, or convert the stream to file storage.',
+  backupFailed:
+    'The backup that this change needs has failed. Try again, or choose “Back up…” in the stream’s menu to see why.',
+  replicaYoung:
+    'The replica that would stay is new, and its server would forget it in a crash. Scaling down is possible in about a minute.',
+  crashDuringMove: 'A crash during the change could have lost messages.',
+  crashDuringScaling: 'A crash during the change could have lost messages.',
+  crashDuringScalingDown: 'A crash during the change could have lost messages.',
+  crashAfterUpdate: 'A crash during the change could have lost messages.',
   notACopy: 'This server holds no replica of the stream.',
   copyAnswers: 'This replica is responding. Move it instead of removing it.',
   copySilent: 'This replica is not responding. It can be removed, but not moved.',

@@ -7,22 +7,9 @@ export default {
     refused: '此更改可能丢失消息',
     leftOut_other: '{{count}} 个流不参与，因为迁移可能丢失消息',
     anyTool: '缺陷在服务器中，因此用其他工具执行此更改可能丢失消息。此处的命令或文件无法避免该缺陷。',
-    newReplica:
-      '保留策略为 Interest 时，新副本可能缺少其他副本保有的消息，尤其是在此期间有服务器崩溃时。Conclave 会在事后比较各副本。',
-    earlyWrite:
-      '在 nats-server 2.11 之前，如果恰好在 R1 流增加副本时发布消息，新副本可能缺少所有更早的消息。现有副本仍保有这些消息，Conclave 会在事后比较各副本。',
-    restart:
-      '在此版本的 nats-server 上，若某台服务器在此更改后一分钟内崩溃，其副本可能丢弃已被一个消费者确认、但另一个消费者仍需要的消息。其他副本会保留这些消息。',
-    overLimit:
-      '该流的内容已超出此上限，且因其丢弃的是新消息，超出部分可能保留。在降到上限以内之前，新增或重建的副本会停在上限处，缺少最新的消息。',
-    crashDuringMove:
-      '在 nats-server 2.15 之前，若 R1 流所在的服务器在迁移期间崩溃，或新服务器在迁移后一分钟内崩溃，即使磁盘完好，该流也可能丢失全部消息。',
-    crashDuringScaling:
-      '在这些版本的 nats-server 上，若此流的某台服务器在新副本同步完成前崩溃，即使磁盘完好，此流也可能丢失全部消息，或其消费者丢失位置。',
-    crashDuringScalingDown:
-      '自 nats-server 2.15 起，保留策略为 Interest 的流从 R2 缩减为 R1 时，若其某台服务器崩溃，可能丢失消费者仍需要的消息。',
-    crashAfterUpdate:
-      '在 nats-server 2.11.0 至 2.12.2 上，若服务器在流发生任何更改后的一分钟内崩溃，重启时可能删除其副本。R1 流会因此消失，R2 流则没有领导者。',
+    newReplica: '保留策略为 Interest 时，新副本可能缺少消息。如果 Conclave 报告了这种情况，请修复此流。',
+    restart: '如果此流的某台服务器在接下来的一分钟内崩溃，请在事后校验副本。',
+    overLimit: '该流的内容已超出此上限。请先降到上限以内，再新增、迁移或重建副本，否则该副本会缺少最新的消息。',
   },
   obstacle: {
     lead: '保留策略为 Interest 时，此更改期间会有副本暂时没有消费者，因而丢弃消息。Conclave 通常临时改用 Limits 保留策略来避免，但此处无法做到。',
@@ -42,8 +29,12 @@ export default {
     setBack: '恢复临时设置…',
   },
   backup: {
-    title: '请先备份此流',
-    how: '使用 nats CLI 将备份保存到目录：',
+    first: 'Conclave 会先备份此流。',
+    beforeScalingBack: 'Conclave 会在恢复副本数之前备份此流。',
+    needsRight: '此更改需要备份，因此需要读取消息的权限。',
+    byHand: '先备份',
+    offered: '更改前的备份已保存到浏览器的下载内容中。',
+    expired: '服务已不再保留更改前的备份。',
   },
   tagged: '副本只会迁移到带标签 {{tag}} 的服务器。流的放置设置不变。',
   notByName: '无法选择目标：NATS 只能按标签而不能按服务器名称指定目标，而符合条件的服务器无法用标签区分。',
