@@ -27,13 +27,12 @@ export interface Reported {
 export function varzOf(cluster: TestCluster, name: string, ms: number, change: Partial<VarzReply> = {}): VarzReply {
   return {
     ...{ server: cluster.info(name, ms), started: serverMs(at(cluster.server(name).started) + clockSkew) },
-    ...{ configLoaded: null, configDigest: null, gitCommit: null, goVersion: null, systemAccount: null, meta: null },
-    ...{ maxPayload: 1_048_576, maxPending: 0, maxConnections: 65_536, connections: 3, totalConnections: 3 },
+    ...{ configLoaded: null, configDigest: null, systemAccount: null, meta: null },
+    ...{ maxPayload: 1_048_576, maxConnections: 65_536, connections: 3, totalConnections: 3 },
     ...{
       cores: 4,
       maxProcs: 4,
       memoryLimit: null,
-      websocketOrigins: [],
       requiresAuth: true,
       listeners: [],
       certificates: [],

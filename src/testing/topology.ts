@@ -195,7 +195,6 @@ function gatewayOf({ link, remote }: { readonly link: TestLink; readonly remote:
     remoteId: idOf(remote),
     rtt: link.rtt,
     pendingBytes: link.pendingBytes,
-    uptimeText: null,
   };
 }
 

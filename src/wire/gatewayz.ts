@@ -1,17 +1,6 @@
 import { clusterName, serverId } from '#domain/base/ids.ts';
 import type { GatewayFacts, GatewayzReply } from '#domain/replies/servers.ts';
-import {
-  counter,
-  durationText,
-  entries,
-  fields,
-  flag,
-  list,
-  name,
-  nameOrNull,
-  optional,
-  textOrNull,
-} from './decode.ts';
+import { counter, durationText, entries, fields, flag, list, name, nameOrNull, optional } from './decode.ts';
 import { systemFamily } from './family.ts';
 
 /** `$SYS.REQ.SERVER.*.GATEWAYZ`. */
@@ -34,6 +23,5 @@ function gatewayFacts(cluster: string, value: unknown): GatewayFacts {
     remoteId: optional(connection, 'name', nameOrNull(serverId), null),
     rtt: optional(connection, 'rtt', durationText, null),
     pendingBytes: optional(connection, 'pending_bytes', counter, 0),
-    uptimeText: optional(connection, 'uptime', textOrNull, null),
   };
 }

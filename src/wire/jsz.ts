@@ -59,7 +59,6 @@ function totals(data: ReplyFields): JszTotals {
     haAssets: optional(data, 'ha_assets', size, 0),
     apiTotal: optional(api, 'total', counter, 0),
     apiErrors: optional(api, 'errors', counter, 0),
-    apiInflight: optional(api, 'inflight', size, null),
     streams: optional(data, 'streams', size, 0),
     consumers: optional(data, 'consumers', size, 0),
     messages: optional(data, 'messages', counter, 0),

@@ -51,7 +51,7 @@ describe.each(recordings)('replies from nats-server $version', (recording) => {
 
   it("VARZ has the connection limits and the server's start time", () => {
     for (const reply of all(varzReply, recording.replies('VARZ'))) {
-      expect(reply).toMatchObject({ maxPayload: 1_048_576, maxPending: 67_108_864, systemAccount: '$SYS' });
+      expect(reply).toMatchObject({ maxPayload: 1_048_576, systemAccount: '$SYS' });
       expect(reply.started).toBeLessThan(reply.server.time);
       expect(reply.configDigest === null).toBe(!is215);
       expect(reply.maxProcs).toBeGreaterThan(0);

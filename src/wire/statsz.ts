@@ -32,7 +32,6 @@ export const statszReply = refusable<StatszReply>('STATSZ', (reply) => {
 });
 
 function load(statsz: ReplyFields): ServerLoad {
-  const sent = optional(statsz, 'sent', fields, {});
   const received = optional(statsz, 'received', fields, {});
   const fromClients = optional(statsz, 'received_from_clients', fields, null);
   return {
@@ -42,11 +41,8 @@ function load(statsz: ReplyFields): ServerLoad {
     cores: optional(statsz, 'cores', size, 0),
     connections: optional(statsz, 'connections', size, 0),
     subscriptions: optional(statsz, 'subscriptions', size, 0),
-    sentMessages: optional(sent, 'msgs', counter, 0),
-    sentBytes: optional(sent, 'bytes', counter, 0),
     receivedMessages: optional(received, 'msgs', counter, 0),
     clientMessages: fromClients && optional(fromClients, 'msgs', counter, 0),
-    receivedBytes: optional(received, 'bytes', counter, 0),
     slowConsumers: optional(statsz, 'slow_consumers', counter, 0),
     routes: optional(statsz, 'routes', length, 0),
   };

@@ -26,7 +26,6 @@ export interface JszTotals {
   readonly haAssets: number;
   readonly apiTotal: Count;
   readonly apiErrors: Count;
-  readonly apiInflight: number | null;
   readonly streams: number;
   readonly consumers: number;
   readonly messages: Count;

@@ -29,18 +29,12 @@ export interface RaftNode {
   readonly leader: PeerId | null;
   /** 2.12+, reported only by the leader. */
   readonly leaderSince: ServerMs | null;
-  readonly everHadLeader: boolean;
   readonly term: Count;
-  readonly votedFor: PeerId | null;
   /** The first entry still in the log; earlier ones are in a snapshot. `null` if not reported. */
   readonly firstIndex: Count | null;
   readonly committed: Count;
   readonly applied: Count;
   readonly lastIndex: Count;
-  readonly lastTerm: Count;
-  /** Entries and bytes of the log on disk; not the stream's messages. */
-  readonly walMessages: Count;
-  readonly walBytes: Count;
   readonly walError: boolean;
   /** Queue lengths: commits to apply, proposals to send, incoming entries, and follower responses. */
   readonly applyQueue: number;

@@ -19,7 +19,6 @@ export interface VarzReply {
   readonly configDigest: string | null;
   /** Bytes. */
   readonly maxPayload: Limit;
-  readonly maxPending: Count;
   readonly maxConnections: Limit;
   readonly connections: number;
   readonly slowConsumers: Count;
@@ -28,10 +27,7 @@ export interface VarzReply {
   readonly maxProcs: number | null;
   /** Bytes; 2.10+. `null`: no limit known. */
   readonly memoryLimit: Count | null;
-  readonly gitCommit: string | null;
-  readonly goVersion: string | null;
   readonly systemAccount: AccountId | null;
-  readonly websocketOrigins: readonly string[];
   readonly meta: MetaFacts | null;
   /** The leaf node connections that it is configured to make. The addresses have no credentials. */
   readonly remotes?: readonly { readonly account: AccountId; readonly addresses: readonly string[] }[];
@@ -95,7 +91,6 @@ export interface GatewayFacts {
   readonly rtt: DurationMs | null;
   /** Bytes waiting to be sent. */
   readonly pendingBytes: Count;
-  readonly uptimeText: string | null;
 }
 
 /** LEAFZ. */

@@ -26,13 +26,10 @@ export interface ServerLoad {
   readonly cores: number;
   readonly connections: number;
   readonly subscriptions: number;
-  readonly sentMessages: Count;
-  readonly sentBytes: Count;
   /** From clients, and over routes, gateways and leaf nodes. */
   readonly receivedMessages: Count;
   /** From clients only; `null` if not reported (2.12.8, 2.14.0 and older). */
   readonly clientMessages: Count | null;
-  readonly receivedBytes: Count;
   readonly slowConsumers: Count;
   readonly routes: number;
 }

@@ -222,7 +222,6 @@ const noTotals: JszTotals = {
   haAssets: 0,
   apiTotal: 0,
   apiErrors: 0,
-  apiInflight: null,
   streams: 0,
   consumers: 0,
   messages: 0,

@@ -99,7 +99,6 @@ describe('consumer info from the leader', () => {
           leader: 'n2',
           delivered: { consumerSeq: 4, streamSeq: 9 },
           ackFloor: { consumerSeq: 1, streamSeq: 2 },
-          lastDelivered: Date.UTC(2026, 0, 2, 3, 4, 5),
           lastAcknowledged: null,
           ackPending: 3,
           pending: 7,

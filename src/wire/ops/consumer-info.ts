@@ -36,7 +36,6 @@ function factsOf(reply: ReplyFields, config: ReplyFields): ConsumerFacts {
     leader: optional(cluster, 'leader', nameOrNull(serverName), null),
     delivered: sequencePair(delivered),
     ackFloor: sequencePair(ackFloor),
-    lastDelivered: optional(delivered, 'last_active', timeOrNull, null),
     lastAcknowledged: optional(ackFloor, 'last_active', timeOrNull, null),
     ackPending: optional(reply, 'num_ack_pending', counter, 0),
     redelivered: optional(reply, 'num_redelivered', counter, 0),

@@ -152,7 +152,7 @@ describe('a meta group rescue', () => {
 const facts = {
   ...{ created: 'then', leader: serverName('n2'), redelivered: 0, waiting: 0, pending: 9, pushBound: false },
   ...{ delivered: { consumerSeq: 12, streamSeq: 10 }, ackFloor: { consumerSeq: 4, streamSeq: 4 }, ackPending: 6 },
-  ...{ lastDelivered: null, lastAcknowledged: null, paused: false, pauseUntil: null, pauseLeft: null },
+  ...{ lastAcknowledged: null, paused: false, pauseUntil: null, pauseLeft: null },
   ...{ reportedAt: serverMs(1000), deliverPolicy: 'all', startSequence: 0, isPush: false, internal: false },
   ...{ priorityPolicy: 'pinned_client', priorityGroups: [{ name: 'a', client: 'one', since: serverMs(5) }] },
 } as const;

@@ -39,7 +39,6 @@ const facts: ConsumerFacts = {
   waiting: 1,
   pending: 90,
   pushBound: false,
-  lastDelivered: null,
   lastAcknowledged: null,
   paused: false,
   pauseUntil: null,

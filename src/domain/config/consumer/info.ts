@@ -13,7 +13,6 @@ export interface ConsumerFacts extends ConsumerProgress {
   /** Unprocessed messages. */
   readonly pending: Count;
   readonly pushBound: boolean;
-  readonly lastDelivered: ServerMs | null;
   readonly lastAcknowledged: ServerMs | null;
   readonly paused: boolean;
   /** `config.pause_until`, even if it has passed. */
