@@ -1,7 +1,8 @@
 /** What becomes of the stream that gives, once another has taken over. */
+import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { SeenStream } from '#domain/handovers/plan.ts';
 import { freshLeg } from '#domain/handovers/record.ts';
-import { isMadeBy, previousCopySettings } from '#domain/handovers/settings.ts';
+import { isMadeBy, previousCopySettings, settingsIn, withEdits } from '#domain/handovers/settings.ts';
 import { stillClosed } from './close-stream.ts';
 import { proveReplaceable } from './come-back-steps.ts';
 import { proveSuccessor } from './compare.ts';
@@ -37,10 +38,13 @@ export const deleteOriginal: Step = async (context) => {
   context.note(freshLeg);
 };
 
-/** The temporary stream must be the one that was compared, and the record must have each of the original's consumers. */
+/** The temporary stream must be the one that was compared, and the record must have the original's consumers and settings. */
 async function proveTemporary(context: HandoverContext, original: SeenStream, temporary: SeenStream): Promise<void> {
   if (!isMadeBy(context.record.id, temporary.settings)) stopStep('streamGone');
   await proveSuccessor(context, original, temporary);
   // An application may have created a consumer since the pause.
   await holdConsumers(context);
+  const { old, wanted } = context.record;
+  const edited = (text: string) => jsonText(withEdits(settingsIn(text), settingsIn(old), original.settings));
+  context.note({ old: edited(old), wanted: edited(wanted) });
 }

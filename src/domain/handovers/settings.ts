@@ -6,7 +6,7 @@ import { invariant } from '#lib/invariant.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import { failoverPrefix, metadataOfMark, type FailoverMark } from '#domain/cluster/model/failover-mark.ts';
 import { replacedByKey } from '#domain/cluster/model/previous-copy.ts';
-import { parseJsonText } from '#domain/config/schema/json-text.ts';
+import { jsonText, parseJsonText } from '#domain/config/schema/json-text.ts';
 import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
 import { isList, isObject, plain, type Json, type JsonObject } from '#domain/config/schema/write.ts';
 import { closedSubject, isClosed } from '#domain/base/closed-subject.ts';
@@ -97,6 +97,18 @@ export function closedSettings(settings: JsonObject, token: string): JsonObject 
     subjects: [closedSubject(token)],
   };
   return withMetadata(closed, { [subjectsKey]: textsIn(settings['subjects']).join(' ') });
+}
+
+/** A conversion sets these itself, and no stream can be created sealed. */
+const notEdits = ['subjects', 'storage', 'retention', 'num_replicas', 'placement', 'sealed'];
+
+/** Adds what somebody has changed on a stream since it was closed with the settings `old`. */
+export function withEdits(settings: JsonObject, old: JsonObject, closed: JsonObject): JsonObject {
+  const own = (one: JsonObject) => withMetadata(one, {}, (key) => key === subjectsKey || isServerMetadata(key));
+  const [before, now] = [own(closedSettings(old, '')), own(closed)];
+  const isEdited = (name: string) => jsonText(before[name] ?? false) !== jsonText(now[name] ?? false);
+  const edited = Object.keys(without({ ...before, ...now }, notEdits)).filter(isEdited);
+  return { ...without(settings, edited), ...only(now, edited) };
 }
 
 export function previousCopySettings(closed: JsonObject, successor: string): JsonObject {
