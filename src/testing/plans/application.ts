@@ -48,7 +48,7 @@ export class Application {
     const copies = readers.reduce((sum, one) => sum + Number(one.settings['num_replicas'] ?? members.length), 0);
     const isWhole = async () => (await oracle.replicas(name)).flatMap(({ consumers }) => consumers).length === copies;
     await waitFor(isWhole, { what: `the consumers of ${name} on their servers` });
-    for (const topic of messages) await waitFor(() => this.#publish(topic), { what: `a message in ${name}` });
+    for (const topic of messages) await waitFor(() => this.publish(topic), { what: `a message in ${name}` });
     for (const reader of readers) await this.#deliver(reader);
   }
 
@@ -59,13 +59,13 @@ export class Application {
       for (let turn = 0; !signal.aborted; turn++) await Promise.all([step(turn), sleep(firstPause + turn * 10)]);
     };
     await Promise.all([
-      traffic !== 'none' && repeat((turn) => this.#publish(topics[turn % topics.length]!)),
+      traffic !== 'none' && repeat((turn) => this.publish(topics[turn % topics.length]!)),
       traffic === 'work' && repeat(() => this.#work(readers.at(-1)!)),
     ]);
   }
 
   /** A message without an acknowledgement is not sent again. */
-  async #publish(topic: Topic): Promise<boolean> {
+  async publish(topic: Topic): Promise<boolean> {
     const { published } = this.ledger;
     const message = { id: published.length, topic, sentAt: Date.now(), seq: null };
     published.push(message);

@@ -77,8 +77,17 @@ export function streamChangeOf(wish: Wish): Settings {
   return wish.kind === 'streamUpdate' || isHandover(wish) ? wish.change : {};
 }
 
+export const intruderActs = ['write', 'purge', 'edit', 'moveLeader', 'recreate'] as const;
+
+export interface Intrusion {
+  readonly act: (typeof intruderActs)[number];
+  /** How many of Conclave's requests for the stream come before it. With none, it comes before the confirmation. */
+  readonly afterRequests: number;
+}
+
 export interface PlanCase extends StreamScene {
   readonly wish: Wish;
+  readonly intrusion?: Intrusion;
   /** In a round with a crash: how long before it the first request is sent (ms). */
   readonly headStart: number;
 }

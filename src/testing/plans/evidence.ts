@@ -98,6 +98,8 @@ export interface Evidence {
   readonly outcome: Outcome | null;
   readonly times: { readonly planned: number; readonly ended: number; readonly read: number };
   readonly kill: Kill | null;
+  /** Set if the case's intrusion has taken place. `removed`: the messages that the plan had seen and that it took. */
+  readonly intruded?: { readonly removed: number };
 }
 
 export interface FoundLoss {
@@ -113,3 +115,7 @@ export interface FoundLoss {
 
 /** Whether a request may have reached the servers. */
 export const wasSent = ({ outcome }: Pick<Evidence, 'outcome'>) => outcome !== null && outcome.kind !== 'aborted';
+
+/** The stream that the plan was made for is gone, and the evidence is about another of its name. */
+export const isReplaced = ({ case: one, intruded }: Pick<Evidence, 'case' | 'intruded'>) =>
+  intruded !== undefined && one.intrusion?.act === 'recreate';

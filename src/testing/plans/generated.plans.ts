@@ -10,8 +10,8 @@ import { prove } from '#testing/proofs.ts';
 import { isHandover } from './case.ts';
 import type { Evidence } from './evidence.ts';
 import { playRound, type Trial } from './play.ts';
-import { dealHandovers, dealRounds, type Round } from './rounds.ts';
-import { counted, describeBreaches, gapsIn, resultOf, tableOf } from './tally.ts';
+import { dealHandovers, dealIntrusions, dealRounds, type Round } from './rounds.ts';
+import { counted, describeBreaches, gapsIn, intrusionIn, resultOf, tableOf } from './tally.ts';
 
 /** `vitest.verify.config.ts` has a project for each line, so that each has a process of its own. */
 const line = process.env['CONCLAVE_PLAN_LINE'] as Line;
@@ -57,8 +57,9 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
       cases.push(...played.slice(0, round.isShared ? 1 : undefined).map(({ evidence }) => evidence));
     }
   }
-  const [dealt, handovers] = [dealRounds(seed, line, count), dealHandovers(seed, line, count)];
-  const [small, large] = [dealt.small.flatMap(chosen), [...dealt.large, ...handovers].flatMap(chosen)];
+  const dealt = dealRounds(seed, line, count);
+  const others = [...dealHandovers(seed, line, count), ...dealIntrusions(seed, line, count)];
+  const [small, large] = [dealt.small.flatMap(chosen), [...dealt.large, ...others].flatMap(chosen)];
   await Promise.all([playAll(small).then(() => playAll(large)), playAll(large), playAll(large)]);
 
   const wrong = trials.filter(({ verdict }) => verdict.breaches.length > 0);
@@ -71,6 +72,7 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
     title,
     tableOf(cases),
     `Other results: ${counted(cases.map(resultOf).filter((result) => !result.startsWith('verified')))}`,
+    `Intrusions: ${counted(cases.flatMap(intrusionIn))}`,
     `Losses that were named, or that a kill explains: ${counted(trials.flatMap(({ verdict }) => [...new Set(verdict.excuses)]))}`,
     ...wrong.map(describeBreaches),
     `${wrong.length} wrong; the evidence is in ${keepEvidence(wrong)}`,

@@ -1,6 +1,6 @@
 /** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
 import { isHandover, keysOf, streamChangeOf, streamSettings, type Settings, type Wish } from './case.ts';
-import { wasSent, type Evidence, type FoundLoss } from './evidence.ts';
+import { isReplaced, wasSent, type Evidence, type FoundLoss } from './evidence.ts';
 import { holdersOf, reasonOfKill, wasOnlyInKilledMemory } from './kill-losses.ts';
 import { goneMessages, listed, lossesIn } from './losses.ts';
 import { isRemovedByChange } from './removal-rules.ts';
@@ -17,6 +17,12 @@ export interface PlanVerdict {
 }
 
 export function judge(evidence: Evidence): PlanVerdict {
+  // Nobody has confirmed anything for a stream that was created again, so it must be as if no request had been sent.
+  const isSpared = isReplaced(evidence) && evidence.case.wish.kind !== 'streamCreate';
+  return judgeSent(isSpared ? { ...evidence, outcome: null } : evidence);
+}
+
+function judgeSent(evidence: Evidence): PlanVerdict {
   const { outcome } = evidence;
   const losses = lossesIn(evidence);
   const verdicts = losses.map((loss) => judgeLoss(evidence, loss));
@@ -119,13 +125,13 @@ function deletesOriginal({ kind }: Wish): boolean {
 
 /** The bounds are of the messages stored at the plan. One that only later traffic or time removed may be counted or not. */
 function outOfBounds(evidence: Evidence): readonly Breach[] {
-  const { plan, outcome, firstOfTraffic, idsAfterPlan } = evidence;
+  const { plan, outcome, firstOfTraffic, idsAfterPlan, intruded } = evidence;
   const { atLeast, atMost } = (wasSent(evidence) ? plan.removes : undefined) ?? { atLeast: 0, atMost: 0 };
   const gone = goneMessages(evidence).filter(({ id }) => id < firstOfTraffic);
   const byChange = gone.filter((one) => idsAfterPlan.includes(one.id) && isRemovedByChange(evidence, one));
   if (atMost !== null && byChange.length > atMost)
     return [{ rule: 'tooMany', text: `the plan counted at most ${atMost}, and ${listed(byChange)} went` }];
-  if (outcome?.kind === 'verified' && gone.length < atLeast)
+  if (outcome?.kind === 'verified' && gone.length + (intruded?.removed ?? 0) < atLeast)
     return [{ rule: 'tooFew', text: `the plan counted at least ${atLeast}, and ${listed(gone)} went` }];
   return [];
 }
@@ -148,7 +154,15 @@ function misconfigured(evidence: Evidence): readonly Breach[] {
   const planned = { ...old, ...streamChangeOf(wish) };
   const isDue = outcome?.kind === 'verified' || (isRunning && !isHeldUp);
   const allowed = isDue ? [planned] : wasSent(evidence) ? [old, planned] : [old];
-  const fields = ['retention', 'storage', 'num_replicas', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
+  const fields = [
+    'retention',
+    'storage',
+    'num_replicas',
+    'max_msgs',
+    'max_bytes',
+    'max_msgs_per_subject',
+    'max_msg_size',
+  ];
   const shown = (settings: Settings) => JSON.stringify(fields.map((field) => settings[field] ?? -1));
   if (allowed.some((one) => shown(one) === shown(config))) return [];
   return [{ rule: 'configuration', text: `${fields.join(', ')} are ${shown(config)}, not ${shown(allowed.at(-1)!)}` }];

@@ -1,16 +1,16 @@
 /** Plays one round on a new cluster: set up, plan, run under traffic and the fault, come to rest, judge. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { waitFor } from '#scripts/cluster/wait.ts';
 import type { Line } from '#scripts/nats-server/lines.ts';
 import type { CommandFactory } from '#engine/deps.ts';
-import { Application } from './application.ts';
 import type { PlanCase } from './case.ts';
-import type { Evidence, Reading } from './evidence.ts';
+import { isReplaced, type Evidence, type Reading } from './evidence.ts';
 import { Faults } from './faults.ts';
+import { Intruder } from './intruder.ts';
 import { judge, unfinishedCopy, type PlanVerdict } from './judge.ts';
 import { planCase } from './operator.ts';
 import { Oracle } from './oracle.ts';
 import type { Round } from './rounds.ts';
+import { stage } from './stage.ts';
 import { openConclave, startWorld, type PlanWorld } from './world.ts';
 
 export interface Trial {
@@ -41,8 +41,12 @@ async function play(
   const oracle = new Oracle(world);
   const faults = new Faults(world, round);
   const staged = await Promise.all(round.cases.map((one) => stage(world, oracle, one)));
+  const intruders = staged.map((one) => new Intruder(world, oracle, one));
   await faults.afterSetUp();
-  const conclave = await openConclave(world, commands, (subject) => faults.beforeChange(subject));
+  const conclave = await openConclave(world, commands, {
+    before: (subject) => faults.beforeChange(subject),
+    after: (subject) => Promise.all(intruders.map((one) => one.afterRequest(subject))),
+  });
   const streams = conclave.page.watch('streams');
   const isSeen = ({ name }: PlanCase) => streams.rows().some((row) => row.name === name && row.config !== null);
   await streams.until(() => round.cases.every(isSeen), 'the streams of the round', 60_000);
@@ -56,18 +60,22 @@ async function play(
   const shared = once(() => plan(round.cases[0]!));
   const working: Promise<void>[] = [];
   const outcomes = Promise.all(
-    staged.map(async ({ application, ...known }) => {
+    intruders.map(async (intruder) => {
+      const { name } = intruder.staged.case;
       try {
-        const { plan: made, run, planned } = await (round.isShared ? shared() : plan(known.case));
-        const read = await oracle.read(known.case.name);
-        const idsAfterPlan = read.failure === undefined ? read.ids : known.before.ids;
-        working.push(application.runTraffic(traffic.signal));
-        const { outcome = null, home = known.case.name, alsoNamed } = made.permit.kind === 'allowed' ? await run() : {};
+        const { plan: made, run, planned } = await (round.isShared ? shared() : plan(intruder.staged.case));
+        if (made.permit.kind === 'allowed') await intruder.beforeConfirmation();
+        const read = await oracle.read(name);
+        const idsAfterPlan = read.failure === undefined ? read.ids : intruder.staged.before.ids;
+        working.push(intruder.staged.application.runTraffic(traffic.signal));
+        const { outcome = null, home = name, alsoNamed } = made.permit.kind === 'allowed' ? await run() : {};
+        const { application, ...known } = intruder.staged;
         const { ledger } = application;
         const shown = alsoNamed ? { ...made, losesPositions: [...(made.losesPositions ?? []), ...alsoNamed] } : made;
-        return { ...known, idsAfterPlan, ledger, plan: shown, outcome, home, planned, ended: Date.now() };
+        const ending = { outcome, home: isReplaced(known) ? name : home, planned, ended: Date.now() };
+        return { ...known, idsAfterPlan, ledger, plan: shown, ...ending };
       } finally {
-        faults.stopAwaiting(known.case.name);
+        faults.stopAwaiting(name);
       }
     }),
   );
@@ -108,23 +116,6 @@ function patienceOf({ fault, isShared }: Round, { wish }: PlanCase): number {
 function once<T>(make: () => Promise<T>): () => Promise<T> {
   let made: Promise<T> | undefined;
   return () => (made ??= make());
-}
-
-async function stage(world: PlanWorld, oracle: Oracle, one: PlanCase) {
-  const application = new Application(world, one);
-  await application.setUp(oracle);
-  // On 2.10, each replica of an interest stream removes exhausted messages in its own time.
-  const exhausted = one.readers.flatMap(({ fates }) => fates).filter((fate) => fate === 'exhausted').length;
-  let last = '';
-  const unchanged = async () => {
-    const reading = await oracle.read(one.name);
-    const isSame = last === JSON.stringify(reading);
-    last = JSON.stringify(reading);
-    const isWhole = reading.replicas.filter(({ messages }) => messages >= reading.ids.length - exhausted).length;
-    return isSame && reading.failure === undefined && isWhole === one.members.length ? reading : null;
-  };
-  const before = await waitFor(unchanged, { what: `${one.name} at rest` });
-  return { case: one, application, before, firstOfTraffic: application.ledger.published.length };
 }
 
 /** A replica may still be catching up, so a breach counts only if it lasts, or if waiting cannot undo it. */

@@ -3,7 +3,8 @@ import type { CommandKind } from '#domain/actions/commands/command.ts';
 import { consumerFields } from '#domain/config/consumer/fields.ts';
 import type { ConfigFields } from '#domain/config/schema/field.ts';
 import { streamFields } from '#domain/config/stream/fields.ts';
-import { dealHandovers, dealRounds } from './rounds.ts';
+import { intruderActs } from './case.ts';
+import { dealHandovers, dealIntrusions, dealRounds } from './rounds.ts';
 
 /** The compiler asks for each new action here. */
 const actions: Record<CommandKind, true> = {
@@ -54,6 +55,13 @@ it('has every handover in the smallest run, on the lines that can do one', () =>
     dealHandovers(1, line, 1).flatMap(({ cases }) => cases.map(({ wish }) => wish.kind));
   expect(new Set(kindsOn('2.12'))).toEqual(new Set(['streamConvert', 'streamFailOver', 'originComeBack']));
   expect(kindsOn('2.11')).toEqual([]);
+});
+
+it('has every act of the intruder, before the confirmation and during the work', () => {
+  const intrusions = dealIntrusions(1, '2.15', 300).flatMap(({ cases }) => cases.map(({ intrusion }) => intrusion!));
+  expect(new Set(intrusions.map(({ act, afterRequests }) => `${act} ${afterRequests > 0}`)).size).toBe(
+    2 * intruderActs.length,
+  );
 });
 
 it.each([

@@ -2,7 +2,7 @@
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { Random } from '#testing/asset-config/random.ts';
 import { deck, firstCards, outageCards, peerCards, plain, removingCards, restoreCards, type Card } from './cards.ts';
-import { shuffled, type Needs, type PlanCase, type PlainKind } from './case.ts';
+import { intruderActs, shuffled, type Needs, type PlanCase, type PlainKind } from './case.ts';
 import { handoverCards } from './handover-cards.ts';
 
 /**
@@ -61,6 +61,32 @@ export function dealHandovers(seed: number, line: string, count: number): readon
   return Array.from({ length: pairs }, pair).flat();
 }
 
+/** Two rounds for each 120 of `count`, without faults or traffic: one of actions, and from 2.12 on one of handovers. */
+export function dealIntrusions(seed: number, line: string, count: number): readonly Round[] {
+  const random = new Random(seed);
+  const roundOf = dealer(random, line, 'I', [0]);
+  const intruded = (cards: readonly Card[], mostRequests: (card: Card) => number): Round => {
+    const round = roundOf('none', cards);
+    const cases = round.cases.map((one, at): PlanCase => {
+      const acts = intruderActs.filter((act) => act !== 'moveLeader' || one.members.length > 1);
+      const intrusion = { act: random.pick(acts), afterRequests: random.integer(0, mostRequests(cards[at]!)) };
+      return { ...one, traffic: 'none', intrusion };
+    });
+    return { ...round, cases };
+  };
+  const pair = () => {
+    const cards = [
+      ...firstCards,
+      ...removingCards,
+      ...shuffled(random, peerCards).slice(0, 8),
+      ...shuffled(random, deck),
+    ];
+    const actions = intruded(cards.slice(0, perRound), (card) => (peerCards.includes(card) ? 1 : 0));
+    return isAtLeast(line, 2, 12) ? [actions, intruded(handoverCards.crash, () => 10)] : [actions];
+  };
+  return Array.from({ length: Math.ceil(count / 120) }, pair).flat();
+}
+
 /** A case is the same for a seed and a line, whatever the count. The rounds hold at least `count` cases. */
 export function dealRounds(seed: number, line: string, count: number) {
   const random = new Random(seed);
@@ -84,6 +110,9 @@ export function dealRounds(seed: number, line: string, count: number) {
   return { small, large };
 }
 
+/** Of the seed 1: conversions whose stream is edited while it is closed. */
+const hasFailed = ['I0060', 'I0061'];
+
 /** The same cases each time, with neither faults nor traffic, so that nothing depends on luck. */
 export function dealSample(line: string) {
   const roundOf = dealer(new Random(1), line, 'S', [0]);
@@ -91,11 +120,16 @@ export function dealSample(line: string) {
     const round = roundOf('none', cards, isShared);
     return { ...round, cases: round.cases.map((one) => ({ ...one, traffic: 'none' })) };
   };
+  const [restores, servers, evacuation] = [still(restoreCards), still(ofServers), still(evacuated, true)];
+  const [streams, handovers] = [still([...firstCards, ...removingCards]), still(handoverCards.sample)];
+  const failed = dealIntrusions(1, line, 1).flatMap(({ cases }) =>
+    cases.filter(({ name }) => hasFailed.includes(name)),
+  );
   return {
-    restores: still(restoreCards),
-    servers: still(ofServers),
-    evacuation: still(evacuated, true),
-    streams: still([...firstCards, ...removingCards]),
-    handovers: still(handoverCards.sample),
+    restores,
+    servers,
+    evacuation,
+    streams,
+    handovers: { ...handovers, cases: [...handovers.cases, ...failed] },
   };
 }

@@ -10,6 +10,12 @@ export function resultOf({ plan, outcome, case: one }: Evidence): string {
   return `refused (${plan.permit.kind === 'refused' ? plan.permit.reason : ''})`;
 }
 
+/** Empty if there was none. */
+export function intrusionIn({ case: { intrusion }, intruded, outcome }: Evidence): readonly string[] {
+  if (intrusion === undefined || intruded === undefined) return [];
+  return [`${intrusion.act} ${intrusion.afterRequests === 0 ? 'before' : 'during'} (${outcome?.kind})`];
+}
+
 const isVerified = ({ outcome }: Evidence) => outcome?.kind === 'verified';
 
 const columns: Readonly<Record<string, (evidence: Evidence) => boolean>> = {
@@ -51,11 +57,12 @@ export function gapsIn(all: readonly Evidence[]): readonly string[] {
 export function describeBreaches({ evidence, verdict }: Trial): string {
   const { case: one, plan, kill } = evidence;
   const scene = `R${one.members.length} ${one.retention} ${one.storage}, traffic: ${one.traffic}`;
+  const intruder = evidence.intruded ? `, intruder: ${JSON.stringify(one.intrusion)}` : '';
   const fault = kill === null ? 'no kill' : `${kill.servers.join(' and ')} killed`;
   const { removes, backsUp, losesPositions } = plan;
   const named = JSON.stringify({ removes, backsUp, losesPositions });
   return [
-    `${one.name} ${JSON.stringify(one.wish)} on ${scene}, ${fault}; plan ${named}; ${resultOf(evidence)}`,
+    `${one.name} ${JSON.stringify(one.wish)} on ${scene}, ${fault}${intruder}; plan ${named}; ${resultOf(evidence)}`,
     ...verdict.breaches.map(({ rule, text }) => `    ${rule}: ${text}`),
   ].join('\n');
 }

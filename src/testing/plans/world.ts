@@ -71,11 +71,11 @@ export type OpenConclave = Awaited<ReturnType<typeof openConclave>>;
 /** In ms. A change of peers has deadlines for its checks, the copy and the comparison, one after the other. */
 const [outcomeWithin, backgroundFor] = [180_000, 60_000];
 
-/** `beforeChange` gets the subject of each request that changes something, and can hold it back. */
+/** `onChange` gets the subject of each request that changes something, and can hold back the request and its response. */
 export async function openConclave(
   { cluster, onClose }: PlanWorld,
   createCommands: CommandFactory,
-  beforeChange: (subject: string) => Promise<void>,
+  onChange: Record<'before' | 'after', (subject: string) => Promise<unknown>>,
 ) {
   let commands: ReturnType<CommandFactory> | undefined;
   // An engine changes the peers of one stream at a time, and reads for one command at a time. An engine for each case
@@ -100,11 +100,13 @@ export async function openConclave(
       if (!dialled.ok) return dialled;
       const change = dialled.value.sendChange.bind(dialled.value);
       dialled.value.sendChange = async (...sent) => {
-        await beforeChange(JSON.stringify(sent[0]));
+        await onChange.before(JSON.stringify(sent[0]));
         const move = followed.get(sent[0]);
         if (move && commands)
           move.cancellation = await commands.plan({ kind: 'streamCancelMove', stream: move.stream });
-        return change(...sent);
+        const answer = await change(...sent);
+        await onChange.after(JSON.stringify(sent[0]));
+        return answer;
       };
       return dialled;
     },
