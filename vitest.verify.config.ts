@@ -85,7 +85,7 @@ export const projects = [
   {
     name: 'streaming',
     include: ['src/**/*.streaming.test.ts'],
-    globalSetup: everyServer,
+    globalSetup: [everyServer, 'scripts/test/streaming-server.ts'],
     maxWorkers: 4,
     testTimeout: 120_000,
   },
@@ -94,7 +94,7 @@ export const projects = [
   {
     name: 'nats-cli',
     include: ['src/**/*.cli.ts'],
-    globalSetup: everyServer,
+    globalSetup: [everyServer, 'scripts/test/nats-cli.ts'],
     maxWorkers: 4,
   },
 ] satisfies (TestProjectInlineConfiguration['test'] & { testNamePattern?: RegExp })[];
