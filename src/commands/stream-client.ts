@@ -8,7 +8,7 @@ import {
   type Queried,
 } from '#collect/jetstream/client.ts';
 import { isRefusal, type ErrorName } from '#collect/jetstream/errors.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { StreamAddress } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok, type Result } from '#lib/result.ts';
@@ -114,8 +114,8 @@ export class StreamClient extends JetStreamClient {
 
 /** For an error that means that there is no such thing, or that the change has been made already. */
 export function nullIf<Value>(
-  result: Result<Value, AccountQueryFailure>,
+  result: Result<Value, AccountQueryError>,
   ...errors: readonly ErrorName[]
-): Result<Value | null, AccountQueryFailure> {
+): Result<Value | null, AccountQueryError> {
   return !result.ok && isRefusal(result.error, ...errors) ? ok(null) : result;
 }

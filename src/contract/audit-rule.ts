@@ -1,5 +1,5 @@
 import type { JobId, JobUpdate } from '#domain/account/client-queries.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type { AuditedOperation, OperationTally } from '#domain/actions/audit/operation.ts';
 import type { Outcome } from '#domain/actions/commands/command.ts';
@@ -46,7 +46,7 @@ export function failed(reason: string, code: number | null = null): Outcome {
   return { kind: 'failed', code, description: reason };
 }
 
-export function outcomeOfFailure(failure: AccountQueryFailure | OpError): Outcome {
+export function outcomeOfFailure(failure: AccountQueryError | OpError): Outcome {
   if (!('kind' in failure)) return failed(failure.code);
   if (failure.kind === 'aborted') return stopped;
   if (failure.kind === 'outcomeUnknown' || failure.kind === 'silent') return unconfirmed;

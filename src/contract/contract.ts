@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Need } from '#domain/session/access/grants.ts';
 import { roles, type Rights, type Role } from '#domain/session/access/roles.ts';
 import { isRecord } from '#lib/is-record.ts';
@@ -89,7 +89,7 @@ export interface AccountQueryRequest {
 
 /** The arguments and the result of each request. All account queries travel as one, and share their failures. */
 export type Ops = { readonly [Name in Operation as PlainName<Name>]: Signature<Contract[Name]> } & {
-  readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
+  readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryError> };
 };
 export type OpName = keyof Ops;
 

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { accountOf } from '#domain/actions/commands/account-of.ts';
 import type { CommandKind, Plan } from '#domain/actions/commands/command.ts';
@@ -20,7 +20,7 @@ export function lacksAccess(reason: RefusalReason): boolean {
 }
 
 /** Whether a sign-in to the account may help. */
-export function isAccessFailure(failure: AccountQueryFailure | OpError): boolean {
+export function isAccessFailure(failure: AccountQueryError | OpError): boolean {
   return 'kind' in failure && ['noAccess', 'needsConnection', 'notLive', 'denied'].includes(failure.kind);
 }
 

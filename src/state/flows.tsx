@@ -1,5 +1,5 @@
 import type { BodyStart } from '#domain/messages/bodies/body-start.ts';
-import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendError } from '#domain/failures/resend.ts';
 import { maySendAgain, mayKeepFailures } from '#contract/features/failures.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { FailureSelection, FailureListing, KeepProblem } from '#domain/failures/listing.ts';
@@ -84,7 +84,7 @@ export interface Flows {
   }>;
   /** Says why failed messages cannot be read or kept, and offers the sign-in. */
   readonly FailureTrouble?: ComponentType<{
-    readonly trouble: ResendTrouble | KeepProblem | OpError;
+    readonly trouble: ResendError | KeepProblem | OpError;
     readonly accounts: readonly AccountId[];
   }>;
   readonly KeepButton?: ComponentType<{ readonly stream: StreamKey; readonly isKept: boolean }>;

@@ -11,7 +11,7 @@ import { serverCodes } from '#domain/cluster/diagnosis/servers/codes.ts';
 import { workCodes } from '#domain/cluster/diagnosis/work/codes.ts';
 import type { Loss } from '#domain/cluster/losses/loss.ts';
 import type { ResendAttempt } from '#domain/failures/tracked-message.ts';
-import type { Handover, HandoverStep, HandoverTrouble } from '#domain/handovers/handover.ts';
+import type { Handover, HandoverStep, HandoverError } from '#domain/handovers/handover.ts';
 import { readConfig } from '#domain/session/installation/config.ts';
 import { thresholdTable } from '#domain/session/installation/thresholds.ts';
 import { ok } from '#lib/result.ts';
@@ -32,7 +32,7 @@ interface Today {
   OperationKind: OperationKind;
   HandoverStep: HandoverStep['name'];
   HandoverState: Handover['state'];
-  HandoverTrouble: HandoverTrouble['kind'];
+  HandoverError: HandoverError['kind'];
   ResendOutcome: ResendAttempt['outcome'];
   LossCode: Loss['code'];
   LossCause: Loss['cause'];

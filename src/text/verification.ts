@@ -1,5 +1,5 @@
 import { completeServers, sequencesOf, type Comparison } from '#domain/cluster/verification/comparison.ts';
-import type { Hindrance } from '#domain/runs/verification.ts';
+import type { VerificationError } from '#domain/runs/verification.ts';
 import { literal } from './literal.ts';
 import { formatList, joinSentences } from './locale.ts';
 import type { Translate } from './translator.ts';
@@ -21,7 +21,7 @@ export function describeComparison(t: Translate, comparison: Comparison): readon
   ];
 }
 
-export function describeHindrance(t: Translate, why: Hindrance): string {
+export function describeHindrance(t: Translate, why: VerificationError): string {
   const text = t(`verify:why.${why.kind}`, {
     servers: 'servers' in why ? names(why.servers) : '',
     text: 'description' in why ? literal(why.description) : '',

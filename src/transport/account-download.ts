@@ -3,7 +3,7 @@ import type { JsMsg } from 'nats.ws';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import { isRecord } from '#lib/is-record.ts';
 import type { Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
 import { consumerOpts } from './nats-library.ts';
 import { chunksIdOf, chunksSubject, entryFields, readInOrder } from './object-entries.ts';
 import type { Transport } from './transport.ts';
@@ -18,7 +18,7 @@ export function getObject(
   { entry }: { readonly entry: string },
   take: (chunk: Uint8Array, size: number) => Promise<void>,
   signal: AbortSignal,
-): Promise<Result<{ readonly info: unknown } | null, StoreFault>> {
+): Promise<Result<{ readonly info: unknown } | null, StoreError>> {
   return runStoreOperation(transport, 'read', async (native) => {
     const info = await entryFields(jetstream(native, api), bucket, entry);
     if (info === null || info['deleted']) return null;

@@ -2,7 +2,7 @@ import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 
 import { bucketOf } from '#domain/base/bucket-names.ts';
 import type { Clock } from '#domain/base/clock.ts';
 import type { Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
 import { onAllDelivered } from './all-delivered.ts';
 import { onAbort } from './listeners.ts';
 import { MsgHdrsImpl } from './nats-library.ts';
@@ -53,7 +53,7 @@ export async function withKeys<T>(
   transport: Transport,
   place: BucketAddress,
   run: (keys: Pick<BucketKeys, 'matching'>) => Promise<T>,
-): Promise<Result<T, StoreFault>> {
+): Promise<Result<T, StoreError>> {
   const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place));
   if (!found.ok) return found;
   return runStoreOperation(transport, 'read', (native) =>
@@ -65,7 +65,7 @@ export function writeKeys<T>(
   transport: Transport,
   place: BucketAddress,
   run: (keys: BucketKeys) => Promise<T>,
-): Promise<Result<T, StoreFault>> {
+): Promise<Result<T, StoreError>> {
   return runStoreOperation(transport, 'change', (native) =>
     run(keysOf(jetstream(native, place.api), place, streamOf(place))),
   );
@@ -89,7 +89,7 @@ export async function watchKeys(
   filter: string,
   listener: { readonly key: (entry: StoredKey) => void; readonly complete: () => void },
   { clock, signal }: KeyReading,
-): Promise<Result<null, StoreFault>> {
+): Promise<Result<null, StoreError>> {
   let resumeFromRevision = 0;
   for (;;) {
     const { link } = transport;

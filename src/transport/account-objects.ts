@@ -4,7 +4,7 @@ import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import type { FileSource } from '#domain/base/files.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
 import { nuid } from './nats-library.ts';
 import { chunksIdOf, chunksSubject, entryFields, entrySubject, purgeChunks, writeEntry } from './object-entries.ts';
 import type { Transport } from './transport.ts';
@@ -48,7 +48,7 @@ export function putObject(
   { entry, name, description, content, revision }: Upload,
   listener: UploadListener,
   signal: AbortSignal,
-): Promise<Result<unknown, StoreFault>> {
+): Promise<Result<unknown, StoreError>> {
   return runStoreOperation(transport, 'change', async (native) => {
     if (name === '') throw new Error('name cannot be empty');
     const client = jetstream(native, api);

@@ -6,7 +6,7 @@ import { NatsError } from './nats-library.ts';
 import type { Transport, TransportError, Unsubscribe } from './transport.ts';
 
 /** Why a bucket operation failed. */
-export type StoreFault =
+export type StoreError =
   | TransportError
   /** An error from the server or the client library. */
   | { readonly code: 'refused'; readonly errorCode: number | null; readonly description: string };
@@ -32,7 +32,7 @@ export async function runStoreOperation<T>(
   transport: Transport,
   intent: Intent,
   run: (native: NatsConnection) => Promise<T>,
-): Promise<Result<T, StoreFault>> {
+): Promise<Result<T, StoreError>> {
   const connected = nativeOf(transport);
   if (!connected.ok) return connected;
   const { link, native } = connected.value;
@@ -52,11 +52,11 @@ export async function runStoreOperation<T>(
   }
 }
 
-function cutOff(intent: Intent): StoreFault {
+function cutOff(intent: Intent): StoreError {
   return { code: intent === 'change' ? 'outcomeUnknown' : 'interrupted' };
 }
 
-function faultOf(error: unknown, intent: Intent, maxPayload: number): StoreFault {
+function faultOf(error: unknown, intent: Intent, maxPayload: number): StoreError {
   if (!(error instanceof Error)) return { code: 'refused', errorCode: null, description: '' };
   if (!(error instanceof NatsError)) return { code: 'refused', errorCode: null, description: error.message };
   const { api_error: api } = error;

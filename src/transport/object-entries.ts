@@ -2,7 +2,7 @@ import type { ConsumerOptsBuilder, JetStreamClient, JetStreamPublishOptions, JsM
 import type { DurationMs } from '#domain/base/time.ts';
 import { isRecord } from '#lib/is-record.ts';
 import type { Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores.ts';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
 import { onAbort } from './listeners.ts';
 import { consumerOpts, headers, NatsError } from './nats-library.ts';
 import { isToken } from './subject.ts';
@@ -40,7 +40,7 @@ export function listEntries(
   transport: Transport,
   { api, bucket }: BucketAddress,
   take: (entry: StoredEntry) => boolean,
-): Promise<Result<null, StoreFault>> {
+): Promise<Result<null, StoreError>> {
   return runStoreOperation(transport, 'read', async (native) => {
     const client = jetstream(native, api);
     const all = entrySubject(bucket, '>');
@@ -92,7 +92,7 @@ export function readEntry(
   transport: Transport,
   { api, bucket }: BucketAddress,
   entry: string,
-): Promise<Result<Omit<StoredEntry, 'entry'> | null, StoreFault>> {
+): Promise<Result<Omit<StoredEntry, 'entry'> | null, StoreError>> {
   return runStoreOperation(transport, 'read', (native) =>
     newest(jetstream(native, api), bucket, entrySubject(bucket, entry)),
   );
@@ -104,7 +104,7 @@ export function replaceEntry(
   { api, bucket }: BucketAddress,
   { entry, body, revision }: StoredEntry,
   chunksId: string,
-): Promise<Result<null, StoreFault>> {
+): Promise<Result<null, StoreError>> {
   return runStoreOperation(transport, 'change', async (native) => {
     const client = jetstream(native, api);
     await writeEntry(client, entrySubject(bucket, entry), body, revision);

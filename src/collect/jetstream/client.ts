@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { isToken, subject } from '#transport/subject.ts';
@@ -6,7 +6,7 @@ import type { Reply, Transport, TransportError } from '#transport/transport.ts';
 import type { Family, Page } from '#wire/decoded.ts';
 import { failureOf, refusalOf } from './errors.ts';
 
-export type Queried<Value> = Promise<Result<Value, AccountQueryFailure>>;
+export type Queried<Value> = Promise<Result<Value, AccountQueryError>>;
 
 /** Plain data, because another of the service's clusters runs in another thread. */
 export interface ApiRequest {
@@ -101,7 +101,7 @@ export class JetStreamClient {
 export function apiSubject(
   prefix: readonly string[] | null,
   tokens: readonly string[],
-): Result<readonly string[], AccountQueryFailure> {
+): Result<readonly string[], AccountQueryError> {
   if (prefix === null) return err({ kind: 'noAccess' });
   const whole = [...prefix, ...tokens];
   return whole.every(isToken) ? ok(whole) : err({ kind: 'unsendable' });

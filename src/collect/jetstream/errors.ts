@@ -1,5 +1,5 @@
 /** What the errors of the JetStream API mean. */
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import type { TransportError } from '#transport/transport.ts';
 import type { ReplyProblem } from '#wire/decoded.ts';
@@ -36,7 +36,7 @@ export function isRefusal(
 }
 
 /** What a server says of a stream or consumer that the meta leader does not have either. */
-export function notFound(what: 'stream' | 'consumer'): AccountQueryFailure {
+export function notFound(what: 'stream' | 'consumer'): AccountQueryError {
   return { kind: 'refused', code: errorCodes[`${what}NotFound`], description: `${what} not found` };
 }
 
@@ -51,7 +51,7 @@ export function isPassing(failure: Parameters<typeof isRefusal>[0]): boolean {
 }
 
 /** The stream does not have the message that was to be deleted. Its code also stands for a deletion that has failed. */
-export function isDeletedAlready(failure: AccountQueryFailure): boolean {
+export function isDeletedAlready(failure: AccountQueryError): boolean {
   return (
     isRefusal(failure, 'sequenceNotFound') ||
     (failure.kind === 'refused' && /no message found|message not found/i.test(failure.description))
@@ -59,13 +59,13 @@ export function isDeletedAlready(failure: AccountQueryFailure): boolean {
 }
 
 /** Converts a server's error response. Its text may contain host paths, which are removed. */
-export function refusalOf(problem: ReplyProblem): AccountQueryFailure {
+export function refusalOf(problem: ReplyProblem): AccountQueryError {
   if (problem.kind === 'undecodable') return { kind: 'unreadable' };
   const { errorCode, description } = problem.refusal;
   return { kind: 'refused', code: errorCode, description: withoutPaths(description) };
 }
 
-export function failureOf(error: TransportError): AccountQueryFailure {
+export function failureOf(error: TransportError): AccountQueryError {
   switch (error.code) {
     case 'notConnected':
     case 'notLive':

@@ -5,7 +5,7 @@ import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { describeLines } from '#scripts/nats-server/describe-lines.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import type { Result } from '#lib/result.ts';
 import { clientPage, ended, follow, type ClientPage } from '#testing/engine/client-page.ts';
@@ -59,10 +59,10 @@ describeLines('2.14')('a full account and leaderless streams on nats-server %s',
     askOnce('publish', { stream: stream(to), publication: { ...plain, subject, body } });
   const put = ({ askOnce }: ClientPage, key: string, value: Uint8Array) =>
     askOnce('keyWrite', { stream: stream('KV_k'), key, write: { kind: 'put', value, revision: null } });
-  const kindOf = (result: Result<unknown, AccountQueryFailure>) => (result.ok ? 'ok' : result.error.kind);
+  const kindOf = (result: Result<unknown, AccountQueryError>) => (result.ok ? 'ok' : result.error.kind);
 
   /** Retries while the client reconnects to the remaining server. No response may take longer than 15 s. */
-  async function seen<T>(ask: () => Promise<Result<T, AccountQueryFailure>>): Promise<Result<T, AccountQueryFailure>> {
+  async function seen<T>(ask: () => Promise<Result<T, AccountQueryError>>): Promise<Result<T, AccountQueryError>> {
     const took: number[] = [];
     const answer = await waitFor(
       async () => {

@@ -1,5 +1,5 @@
 import type { DownloadSource, QueryingPage } from '#domain/account/querying-page.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { FileSink } from '#domain/base/files.ts';
 import { ok } from '#lib/result.ts';
 
@@ -10,10 +10,10 @@ const partSize = 8 * 1024 * 1024;
 export async function withSink(
   { service }: QueryingPage,
   source: DownloadSource,
-  fill: (sink: FileSink) => Promise<AccountQueryFailure | 'done'>,
-): Promise<AccountQueryFailure | 'done'> {
+  fill: (sink: FileSink) => Promise<AccountQueryError | 'done'>,
+): Promise<AccountQueryError | 'done'> {
   const sink = service?.openDownload(source) ?? blobSink();
-  let end: AccountQueryFailure | 'done' | null = null;
+  let end: AccountQueryError | 'done' | null = null;
   try {
     end = await fill(sink);
     return end;

@@ -1,5 +1,5 @@
 import type { JobId, JobReport, JobRequest, JobUpdate } from '#domain/account/client-queries.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { RunDriver } from '#domain/runs/run.ts';
@@ -66,7 +66,7 @@ export async function readJob(
   return ok(await jobsOf(deps, page).read(job, after, signal));
 }
 
-export function stopJob(deps: PipelineDeps, job: JobId, page: QueryingPage): Result<null, AccountQueryFailure> {
+export function stopJob(deps: PipelineDeps, job: JobId, page: QueryingPage): Result<null, AccountQueryError> {
   jobsOf(deps, page).stop(job);
   return ok(null);
 }

@@ -1,6 +1,6 @@
 import type { JobEnd, JobId, JobReport, JobUpdate } from '#domain/account/client-queries.ts';
 import type { ContentLease } from '#domain/account/content-budget.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { approximate } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { RunDriver, RunStatus } from '#domain/runs/run.ts';
@@ -38,7 +38,7 @@ interface StartedJob {
   /**
    * Resolves at the end with the failure, or `null` if there was none. `done`: the job completed despite being stopped.
    */
-  readonly run: () => Promise<AccountQueryFailure | 'done' | null>;
+  readonly run: () => Promise<AccountQueryError | 'done' | null>;
   /** The connection that the job uses. The job ends when it is lost. */
   readonly link: Transport;
 }
@@ -114,7 +114,7 @@ export class Jobs {
     });
     void begun
       .run()
-      .catch((): AccountQueryFailure => ({ kind: 'unreadable' }))
+      .catch((): AccountQueryError => ({ kind: 'unreadable' }))
       .then((failure) => {
         undo();
         // Lets go of what the job holds, such as a body or keys, which no budget counts any more.

@@ -1,6 +1,6 @@
 import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries, AccountQueryName, AccountQueryRequest } from '#contract/contract.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import { streamDetailReply } from '#wire/ops/stream-detail.ts';
@@ -80,6 +80,6 @@ export function runAccountQuery(
     args,
     page,
     run: (audited) => handler(audited, args, signal, page),
-    refuse: (reason): AccountQueryFailure => ({ kind: 'notSent', reason }),
+    refuse: (reason): AccountQueryError => ({ kind: 'notSent', reason }),
   });
 }

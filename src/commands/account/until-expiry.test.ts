@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { FakeLink } from '#testing/fakes/fake-link.ts';
 import type { LinkProblemCode } from '#transport/transport.ts';
 import { untilExpiry } from './until-expiry.ts';
 
-it.each<[LinkProblemCode, AccountQueryFailure | 'done', AccountQueryFailure | 'done']>([
+it.each<[LinkProblemCode, AccountQueryError | 'done', AccountQueryError | 'done']>([
   ['expiredCredentials', { kind: 'silent' }, { kind: 'connectionLost', isExpired: true }],
   ['expiredCredentials', 'done', 'done'],
   ['unknown', { kind: 'silent' }, { kind: 'silent' }],

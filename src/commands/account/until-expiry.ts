@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Transport } from '#transport/transport.ts';
 
 /**
@@ -7,8 +7,8 @@ import type { Transport } from '#transport/transport.ts';
  */
 export async function untilExpiry(
   { link }: Pick<Transport, 'link'>,
-  transfer: () => Promise<AccountQueryFailure | 'done'>,
-): Promise<AccountQueryFailure | 'done'> {
+  transfer: () => Promise<AccountQueryError | 'done'>,
+): Promise<AccountQueryError | 'done'> {
   const ending = { isExpired: false };
   const stop = link?.onEnd((problem) => (ending.isExpired = problem?.code === 'expiredCredentials'));
   const end = await transfer().finally(stop);

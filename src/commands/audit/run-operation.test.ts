@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '#contract/contract.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { AuditEntry } from '#domain/actions/audit/entry.ts';
 import type { AuditPolicy } from '#domain/session/installation/audit-target.ts';
 import { err, ok, type Result } from '#lib/result.ts';
@@ -31,7 +31,7 @@ function session(trouble: Trouble, policy: AuditPolicy = 'required') {
   const deps = { clock, audit, senders: { sendChange: change } } as unknown as PipelineDeps;
   const closing = new AbortController();
   const page = { closed: closing.signal, service: null };
-  const ask = (name: Operation, args: unknown, response: Result<unknown, AccountQueryFailure> = ok(null)) =>
+  const ask = (name: Operation, args: unknown, response: Result<unknown, AccountQueryError> = ok(null)) =>
     runOperation(deps, {
       name,
       args,
@@ -40,7 +40,7 @@ function session(trouble: Trouble, policy: AuditPolicy = 'required') {
         steps.push(name);
         return Promise.resolve(response);
       },
-      refuse: (reason): AccountQueryFailure => ({ kind: 'notSent', reason }),
+      refuse: (reason): AccountQueryError => ({ kind: 'notSent', reason }),
     });
   const entriesAfter = async (ms: number) => {
     await clock.advance(ms);

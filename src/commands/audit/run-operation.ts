@@ -2,7 +2,7 @@ import type { JobId } from '#domain/account/client-queries.ts';
 import { natureOf } from '#domain/actions/audit/operation.ts';
 import { outcomeOfFailure, unconfirmed } from '#contract/audit-rule.ts';
 import { ruleOf, type Operation } from '#contract/contract.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type { AuditRefusal } from '#domain/actions/audit/entry.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
@@ -23,7 +23,7 @@ export interface OperationCall<Value, Failure> {
 }
 
 /** Runs an operation with the entry that the contract gives it. The response does not wait until the outcome is recorded. */
-export function runOperation<Value, Failure extends AccountQueryFailure | OpError>(
+export function runOperation<Value, Failure extends AccountQueryError | OpError>(
   deps: PipelineDeps,
   { name, args, page, run, refuse }: OperationCall<Value, Failure>,
 ): Promise<Result<Value, Failure>> {

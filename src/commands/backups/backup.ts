@@ -8,7 +8,7 @@ import {
   type BackupReport,
 } from '#domain/backups/backup.ts';
 import { tarBlock, tarHeader, tarPadding } from '#domain/backups/tar.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import { maxBackupBytes, type FileSink, type SinkFault } from '#domain/base/files.ts';
@@ -43,7 +43,7 @@ export function backupJob(
   deps: PipelineDeps,
   args: BackupArgs,
   page: QueryingPage,
-): Result<JobStarter, AccountQueryFailure> {
+): Result<JobStarter, AccountQueryError> {
   const { account, domain, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -69,7 +69,7 @@ class Backup {
   readonly #check = new ArchiveCheck();
   #begun: SnapshotResponse | null = null;
   /** Why the snapshot request was rejected. */
-  #refusal: AccountQueryFailure | null = null;
+  #refusal: AccountQueryError | null = null;
   #sinkFault: SinkFault | null = null;
 
   constructor(
@@ -93,7 +93,7 @@ class Backup {
     { consumers, check }: BackupArgs,
     sink: FileSink,
     signal: AbortSignal,
-  ): Promise<AccountQueryFailure | 'done'> {
+  ): Promise<AccountQueryError | 'done'> {
     const received = await receiveSnapshot(
       transport,
       clock,
@@ -155,7 +155,7 @@ class Backup {
     return written.ok;
   }
 
-  #failed(fault: SnapshotFault): AccountQueryFailure {
+  #failed(fault: SnapshotFault): AccountQueryError {
     if (fault.code === 'gap' || fault.code === 'stalled') return this.#fault(fault.code);
     if (fault.code === 'ended') return { kind: 'refused', code: null, description: withoutPaths(fault.text) };
     if (fault.code !== 'unwanted') return failureOf(fault);
@@ -163,7 +163,7 @@ class Backup {
     return this.#fault(contents.ok ? 'damaged' : contents.error);
   }
 
-  #fault(fault: BackupFault): AccountQueryFailure {
+  #fault(fault: BackupFault): AccountQueryError {
     this.#update({ fault });
     return { kind: 'unreadable' };
   }

@@ -2,7 +2,7 @@ import type { ArchiveContents } from '#domain/backups/archive-reader.ts';
 import type { BackupFault, ChosenFile, RestoreReport } from '#domain/backups/backup.ts';
 import type { RestoreCommand } from '#domain/backups/restore-draft.ts';
 import { restoredStream } from '#domain/backups/restore-leftovers.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import type { StreamTotals } from '#domain/actions/commands/stream-totals.ts';
@@ -71,11 +71,11 @@ export class RestoreRun {
   }
 
   /** Holds a lock so that other pages can see that the restore is running. */
-  run(): Promise<AccountQueryFailure | null> {
+  run(): Promise<AccountQueryError | null> {
     return whileRestoring(this.deps, this.#report.stream, () => this.#run());
   }
 
-  async #run(): Promise<AccountQueryFailure | null> {
+  async #run(): Promise<AccountQueryError | null> {
     const file = await openBackup(this.order.files);
     if (!file.ok) return this.#unusable(file.error);
     this.#update({ size: file.value.data.size });
@@ -179,7 +179,7 @@ export class RestoreRun {
     return { messages, firstSeq, lastSeq, consumers, bytes: info.value.stored.bytes };
   }
 
-  #unusable(fault: BackupFault): AccountQueryFailure {
+  #unusable(fault: BackupFault): AccountQueryError {
     this.#update({ fault });
     return { kind: 'unreadable' };
   }

@@ -1,5 +1,5 @@
 import type { RestoreArgs } from '#domain/backups/backup.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { asConfirmed } from '#commands/audit-emergency.ts';
@@ -8,7 +8,7 @@ import { ownConnection } from '#commands/account/own-connection.ts';
 import { RestoreRun } from './restore-run.ts';
 
 /** Creates a stream from a backup, over its account's own connection. */
-export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Result<JobStarter, AccountQueryFailure> {
+export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Result<JobStarter, AccountQueryError> {
   const { command } = plan;
   if (command.kind !== 'streamRestore') return err({ kind: 'unsendable' });
   const transport = ownConnection(deps, command.account);

@@ -1,7 +1,7 @@
 import { maxDownloadBytes } from '#domain/buckets/buckets.ts';
 import type { BucketArgs } from '#domain/account/client-queries.ts';
 import { isPlainToken } from '#domain/buckets/object-entry.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type { FileSink } from '#domain/base/files.ts';
 import { err, ok, type Result } from '#lib/result.ts';
@@ -25,7 +25,7 @@ export function downloadJob(
   deps: PipelineDeps,
   args: BucketArgs & WantedObject,
   page: QueryingPage,
-): Result<JobStarter, AccountQueryFailure> {
+): Result<JobStarter, AccountQueryError> {
   const bucket = ownBucket(deps, args.stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   if (!isPlainToken(args.entry)) return err({ kind: 'unsendable' });
@@ -49,7 +49,7 @@ async function download(
   wanted: WantedObject,
   { transfer, sink }: { readonly transfer: Transfer; readonly sink: FileSink },
   signal: AbortSignal,
-): Promise<AccountQueryFailure | 'done'> {
+): Promise<AccountQueryError | 'done'> {
   const there = await entryAt(transport, place, wanted.entry);
   if (!there.ok) return there.error;
   const unwanted = new AbortController();

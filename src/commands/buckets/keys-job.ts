@@ -1,6 +1,6 @@
 import { isKeyFilter } from '#domain/buckets/buckets.ts';
 import type { BucketArgs } from '#domain/account/client-queries.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { Transport } from '#transport/transport.ts';
@@ -22,7 +22,7 @@ export function keysJob(
   deps: PipelineDeps,
   { stream, filter }: BucketArgs & { readonly filter: string },
   page: QueryingPage,
-): Result<JobStarter, AccountQueryFailure> {
+): Result<JobStarter, AccountQueryError> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKeyFilter(filter)) return err({ kind: 'unsendable' });

@@ -1,6 +1,6 @@
 import type { BucketArgs, UploadArgs } from '#domain/account/client-queries.ts';
 import { entryOf } from '#domain/buckets/object-entry.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { ok, type Result } from '#lib/result.ts';
 import type { BucketAddress } from '#transport/account-stores.ts';
 import type { Transport } from '#transport/transport.ts';
@@ -13,7 +13,7 @@ import { cleanUpChunks } from './purge-chunks.ts';
 import { untilExpiry } from '#commands/account/until-expiry.ts';
 
 /** Uploads a file to a store. An interrupted upload leaves nothing behind, provided the store can be reached. */
-export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryFailure> {
+export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryError> {
   const bucket = writableObjectStore(deps, args.stream);
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -34,7 +34,7 @@ async function upload(
   { stream, name, description, content, replaces, modified }: BucketArgs & UploadArgs,
   transfer: Transfer,
   signal: AbortSignal,
-): Promise<AccountQueryFailure | 'done'> {
+): Promise<AccountQueryError | 'done'> {
   const entry = entryOf(name);
   // The old object's chunks are removed afterwards, so its entry must identify them unambiguously.
   const admitted = await admitWrite(deps, stream, () => entryAt(transport, place, entry));

@@ -1,6 +1,6 @@
 import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '#domain/buckets/buckets.ts';
 import type { ContentLease, OverBudget } from '#domain/account/content-budget.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Clock } from '#domain/base/clock.ts';
 import { serverMs } from '#domain/base/time.ts';
 import { patternMatches } from '#domain/session/access/rights.ts';
@@ -23,7 +23,7 @@ const watchBytes = 256 * 1024;
 export class WatchedKeys {
   #onFilled: () => void = () => undefined;
   /** Resolves when the watch is over, with its failure if it had one. */
-  readonly ended: Promise<AccountQueryFailure | null>;
+  readonly ended: Promise<AccountQueryError | null>;
   /** Resolves once it has all the rows that it will get at first, or has ended. */
   readonly filled = new Promise<void>((resolve) => (this.#onFilled = resolve));
   /** Ordered by last change. */
@@ -76,7 +76,7 @@ export class WatchedKeys {
   }
 
   /** Counts the updates so far, and then each further one. The watch ends with its last follower. */
-  follow(changed: (updates?: number) => void, signal: AbortSignal): Promise<AccountQueryFailure | null> {
+  follow(changed: (updates?: number) => void, signal: AbortSignal): Promise<AccountQueryError | null> {
     this.#followers.add(changed);
     if (this.#updates > 0) changed(this.#updates);
     return new Promise((resolve, reject) => {

@@ -1,5 +1,5 @@
 import type { ContentLease, OverBudget } from '#domain/account/content-budget.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { deepEqual } from '#domain/base/equality.ts';
 import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
@@ -36,7 +36,7 @@ export interface IndexEntry {
 
 export interface IndexProgress {
   readonly unread: number;
-  readonly problem: AccountQueryFailure | null;
+  readonly problem: AccountQueryError | null;
 }
 
 /** What one page has had read of failed messages, so that searching, grouping and planning read each only once. */
@@ -65,7 +65,7 @@ export class ContentIndex {
     const unread = messages.filter(isUnread).reverse();
     const find = textFinder({ text: probe.text, matchCase: false });
     const until = deps.clock.now() + readingTime;
-    let problem: AccountQueryFailure | null = null;
+    let problem: AccountQueryError | null = null;
     const budget: { refusal: OverBudget | null } = { refusal: null };
     const isOver = () => budget.refusal !== null || deps.clock.now() > until;
 

@@ -4,7 +4,7 @@ import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isReader } from '#domain/cluster/verification/readers.ts';
 import { filtersOf } from '#domain/config/consumer/fields.ts';
-import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendError } from '#domain/failures/resend.ts';
 import { routerFor, type PublishDestination, type PublishRoute } from '#domain/failures/routing.ts';
 import type { SkipReason, TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { matchesStreamSubjects } from '#domain/publishing/publish-subject.ts';
@@ -41,7 +41,7 @@ export class Destinations {
   async routeOf(
     { stream, consumer }: Pick<TrackedMessage, 'stream' | 'consumer'>,
     subject: string | null,
-  ): Promise<Result<PublishRoute | SkipReason, ResendTrouble>> {
+  ): Promise<Result<PublishRoute | SkipReason, ResendError>> {
     if (subject === null || !isPublishSubject(subject)) return ok('noSubject');
     const into = consumer === null ? this.#listenerOf(stream, subject) : stream;
     if (into === undefined) return ok(isServerSubject(subject) ? 'serverSubject' : 'notListened');
@@ -63,7 +63,7 @@ export class Destinations {
     return this.#latest?.key;
   }
 
-  async #read(stream: StreamKey): Promise<Result<PublishDestination, ResendTrouble>> {
+  async #read(stream: StreamKey): Promise<Result<PublishDestination, ResendError>> {
     const { deps, host } = this;
     const client = streamClient(deps, streamPlace(stream));
     const [info, listed] = await Promise.all([client.info(streamDetailReply), client.consumers(consumerStatePage)]);

@@ -5,7 +5,7 @@ import type { RoutedMessage } from '#domain/failures/choose-way.ts';
 import { isKeptMessage } from '#domain/failures/copy-headers.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import { hasContents, selectedOf, type FailureSelection } from '#domain/failures/listing.ts';
-import type { ReplayTarget, ResendPlanning, ResendSource, ResendTrouble } from '#domain/failures/resend.ts';
+import type { ReplayTarget, ResendPlanning, ResendSource, ResendError } from '#domain/failures/resend.ts';
 import {
   awaitsCopy,
   isDueForRemoval,
@@ -119,7 +119,7 @@ export function replayDraft({ deps, asker, index }: DraftReading, source: Replay
   const only = source.only && [...new Set(source.only)];
   const items: DraftItem[] = [];
   let next = from;
-  let trouble: ResendTrouble | null = null;
+  let trouble: ResendError | null = null;
   const isRead = () => (only === null ? compare(next, to) > 0 : items.length === only.length);
 
   const take = (sequence: Count, found: StoredMessage | null) => {

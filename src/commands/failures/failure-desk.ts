@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type { CommandPort, Outcome } from '#domain/actions/commands/command.ts';
 import type { Count } from '#domain/base/count.ts';
@@ -14,7 +14,7 @@ import {
   type KeepOutcome,
 } from '#domain/failures/keep-stream.ts';
 import type { FailurePreview, FailurePreviews, ReadContents } from '#domain/failures/listing.ts';
-import type { ResendPlanning, ResendRequest, ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendPlanning, ResendRequest, ResendError } from '#domain/failures/resend.ts';
 import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { startOf } from '#domain/messages/bodies/body-start.ts';
 import { previewOf } from '#domain/messages/bodies/preview.ts';
@@ -67,7 +67,7 @@ export class FailureDesk {
 
   async preview(messages: readonly TrackedMessage[], page: QueryingPage): Promise<FailurePreviews> {
     const previews: FailurePreview[] = [];
-    let problem: AccountQueryFailure | null = null;
+    let problem: AccountQueryError | null = null;
     const take = ({ account, id }: TrackedMessage, found: StoredMessage | null) => {
       if (found)
         previews.push({
@@ -93,11 +93,11 @@ export class FailureDesk {
     return this.#resender.plan(this.parts.pipelineFor(page), request, page);
   }
 
-  start(request: ResendRequest, basis: string, page: QueryingPage): Promise<Result<string, ResendTrouble>> {
+  start(request: ResendRequest, basis: string, page: QueryingPage): Promise<Result<string, ResendError>> {
     return this.#resender.start(this.parts.pipelineFor(page), request, basis, page);
   }
 
-  troubleOf(run: string): ResendTrouble | null {
+  troubleOf(run: string): ResendError | null {
     return this.#resender.troubleOf(run);
   }
 

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { consumerPlace, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isSettled } from '#domain/cluster/model/failure-state.ts';
@@ -131,7 +131,7 @@ function copyOf(failure: FailedMessage, original: StoredMessage): Publication {
   };
 }
 
-function canNeverBeKept(failure: AccountQueryFailure): boolean {
+function canNeverBeKept(failure: AccountQueryError): boolean {
   const isTooLarge = failure.kind === 'refused' && /exceeds maximum|too large|to large/.test(failure.description);
   return isTooLarge || ['tooLarge', 'tooLargeForLeaf', 'unsendable'].includes(failure.kind);
 }

@@ -1,7 +1,7 @@
 import { accountInKey, type ConsumerKey } from '#domain/base/ids.ts';
 import { isOpen } from '#domain/cluster/model/failure-state.ts';
 import { basisOf } from '#domain/failures/agreement.ts';
-import type { DirectOffer, ResendChoices, ResendPlan, ResendTrouble } from '#domain/failures/resend.ts';
+import type { DirectOffer, ResendChoices, ResendPlan, ResendError } from '#domain/failures/resend.ts';
 import { countPlan, type PlannedMessage } from '#domain/failures/resend-plan.ts';
 import type { DestinationConsumer } from '#domain/failures/routing.ts';
 import { isDueForRemoval, isUnsent } from '#domain/failures/tracked-message.ts';
@@ -22,7 +22,7 @@ export async function makePlan(
   { deps, host, workers }: PlanContext,
   { items, sentAlready }: Extract<DraftState, { readonly kind: 'read' }>,
   choices: ResendChoices,
-): Promise<Result<ResendPlan, ResendTrouble>> {
+): Promise<Result<ResendPlan, ResendError>> {
   const destinations = new Destinations(deps, host);
   const planned: PlannedMessage[] = [];
   const tracked = items.flatMap(({ message }) => ('id' in message ? [message] : []));

@@ -3,7 +3,7 @@ import type { LocalMs } from '#domain/base/time.ts';
 import { isOpen } from '#domain/cluster/model/failure-state.ts';
 import { copyIdOf, resentHeaders } from '#domain/failures/copy-headers.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
-import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendError } from '#domain/failures/resend.ts';
 import type { PublishDestination } from '#domain/failures/routing.ts';
 import {
   isFailure,
@@ -84,7 +84,7 @@ export async function publishCopies(
   context: RunContext,
   sender: Sender,
   copies: readonly Copy[],
-): Promise<ResendTrouble | null> {
+): Promise<ResendError | null> {
   const { deps, ledger, run } = context;
   const [first] = copies;
   if (first === undefined) return null;
@@ -111,7 +111,7 @@ export async function publishCopies(
   });
 
   const unsaved = await context.save();
-  const troubles = sendings.map(async ({ copy, attempt, isRepeat }): Promise<ResendTrouble | null> => {
+  const troubles = sendings.map(async ({ copy, attempt, isRepeat }): Promise<ResendError | null> => {
     const { message, twins } = copy;
     const publication = publicationOf(copy, attempt.at);
     const sent = unsaved
@@ -124,7 +124,7 @@ export async function publishCopies(
       context.count('sent', message.stream);
       return null;
     }
-    const trouble: ResendTrouble = sent.ok ? { kind: 'outcomeUnknown' } : sent.error;
+    const trouble: ResendError = sent.ok ? { kind: 'outcomeUnknown' } : sent.error;
     const unsent = unsentOutcomeOf(trouble);
     const isSkipped = unsent !== null && unsent !== 'queued';
     for (const one of all) {
@@ -137,7 +137,7 @@ export async function publishCopies(
 }
 
 /** `null`: the stream may have stored the message. */
-function unsentOutcomeOf(trouble: ResendTrouble): 'queued' | SkipReason | null {
+function unsentOutcomeOf(trouble: ResendError): 'queued' | SkipReason | null {
   if (trouble.kind === 'tooLarge') return 'tooLarge';
   if (trouble.kind === 'unsendable') return 'badHeaders';
   if (trouble.kind !== 'refused')
@@ -147,6 +147,6 @@ function unsentOutcomeOf(trouble: ResendTrouble): 'queued' | SkipReason | null {
   return trouble.description.includes('per subject') ? 'refused' : 'queued';
 }
 
-export function isFull(trouble: ResendTrouble): boolean {
+export function isFull(trouble: ResendError): boolean {
   return trouble.kind === 'refused' && isRefusal(trouble, 'storeFailed') && trouble.description.startsWith('maximum');
 }

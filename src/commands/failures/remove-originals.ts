@@ -1,6 +1,6 @@
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { streamSince, type StreamIdentity } from '#domain/cluster/model/identity.ts';
-import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendError } from '#domain/failures/resend.ts';
 import { isDueForRemoval, isSent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { isDeletedAlready } from '#collect/jetstream/errors.ts';
@@ -20,7 +20,7 @@ export async function removeOriginals(
   stream: StreamKey,
   messages: readonly TrackedMessage[],
   seen: ReadonlyMap<TrackedMessage, StreamIdentity>,
-): Promise<ResendTrouble | null> {
+): Promise<ResendError | null> {
   const due = messages.filter(isDueForRemoval);
   if (due.length === 0) return null;
   const unsaved = await context.save();

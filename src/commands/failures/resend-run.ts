@@ -4,7 +4,7 @@ import { failed, stopped } from '#contract/audit-rule.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { placeOfContents } from '#domain/failures/keep-stream.ts';
-import { maxDirectRate, type ResendTrouble } from '#domain/failures/resend.ts';
+import { maxDirectRate, type ResendError } from '#domain/failures/resend.ts';
 import { isDueForRemoval, isSent, isUnsent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
@@ -12,7 +12,7 @@ import { readBatch, type ContentAsker } from '#commands/account/content-access.t
 import type { OpenEntry } from '#commands/audit/operation-entry.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 import { Destinations } from './destinations.ts';
-import { dismissCouriers } from './hire-couriers.ts';
+import { removeDeliveryConsumers } from './delivery-consumers.ts';
 import type { PlanContext } from './make-plan.ts';
 import { isFull } from './publish-copies.ts';
 import { sendBatch, type BatchContext, type RunOrder } from './send-batch.ts';
@@ -43,7 +43,7 @@ export interface ResendSetup extends PlanContext, RunOrder {
 export class ResendRun {
   readonly runner: Runner;
   /** What has stopped it. */
-  trouble: ResendTrouble | null = null;
+  trouble: ResendError | null = null;
   #next = 0;
   readonly #tallies = new Map<StreamKey, { sent: number; removed: number }>();
 
@@ -83,7 +83,7 @@ export class ResendRun {
     return this.runner.state === 'running' ? 'stopped' : 'more';
   }
 
-  async #sendAll(): Promise<ResendTrouble | null> {
+  async #sendAll(): Promise<ResendError | null> {
     const { deps, host, items, id, signal, task } = this.setup;
     const destinations = new Destinations(deps, host);
     const count = (what: 'sent' | 'removed', stream: StreamKey) => {
@@ -93,11 +93,11 @@ export class ResendRun {
     const context = { ...this.setup, ledger: host.ledger, run: id, destinations, count, save: () => this.#save() };
     const trouble = await this.#sendBatches(context);
     const vias = new Set(items.map(({ message }) => placeOfContents(message).stream));
-    if (task.isDirect && !signal.aborted) for (const via of vias) await dismissCouriers(context, via);
+    if (task.isDirect && !signal.aborted) for (const via of vias) await removeDeliveryConsumers(context, via);
     return trouble;
   }
 
-  async #sendBatches(context: BatchContext): Promise<ResendTrouble | null> {
+  async #sendBatches(context: BatchContext): Promise<ResendError | null> {
     const { deps, items, asker, task } = this.setup;
     const { clock } = deps;
     const { destinations } = context;
@@ -144,7 +144,7 @@ export class ResendRun {
     return batch;
   }
 
-  async #save(): Promise<ResendTrouble | null> {
+  async #save(): Promise<ResendError | null> {
     try {
       await this.setup.host.ledger.journal?.save();
       return null;
@@ -155,7 +155,7 @@ export class ResendRun {
 }
 
 /** Whether trying again at once is of no use. */
-function isLasting(trouble: ResendTrouble): boolean {
+function isLasting(trouble: ResendError): boolean {
   if (trouble.kind === 'refused') return isFull(trouble) || isRefusal(trouble, 'streamNotFound');
   return ['planChanged', 'notSaved', 'denied', 'needsConnection', 'notSent', 'unsendable', 'tooLargeForLeaf'].includes(
     trouble.kind,

@@ -11,7 +11,7 @@ import {
   type ResendRequest,
   type ResendSource,
   type ResendTask,
-  type ResendTrouble,
+  type ResendError,
 } from '#domain/failures/resend.ts';
 import { isDueForRemoval, isSent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { phaseOfRun, type Run } from '#domain/runs/run.ts';
@@ -52,7 +52,7 @@ export class Resender {
     private readonly signal: AbortSignal,
   ) {}
 
-  troubleOf(run: string): ResendTrouble | null {
+  troubleOf(run: string): ResendError | null {
     return this.#runs.get(run)?.trouble ?? null;
   }
 
@@ -67,7 +67,7 @@ export class Resender {
     request: ResendRequest,
     basis: string,
     page: QueryingPage,
-  ): Promise<Result<string, ResendTrouble>> {
+  ): Promise<Result<string, ResendError>> {
     return this.readings.use(deps, page, async (reading) => {
       const planned = await this.#plan(deps, request, page, reading);
       if (planned.kind === 'failed') return err(planned.trouble);
@@ -130,7 +130,7 @@ export class Resender {
     { task, plan }: RunOrder,
     drafted: readonly DraftItem[],
     earlier: Run | undefined,
-  ): Promise<Result<string, ResendTrouble>> {
+  ): Promise<Result<string, ResendError>> {
     const { host, workers, signal } = this;
     const [account = null, other] = new Set(task.streams.map(accountInKey));
     const head = {

@@ -1,6 +1,6 @@
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
-import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendError } from '#domain/failures/resend.ts';
 import { isSent, type SentAttempt, type SkipReason, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 
@@ -12,7 +12,7 @@ export interface RunContext {
   /** Aborted when the session ends. */
   readonly signal: AbortSignal;
   /** Resolves when the ledger would survive a crash as it is now, or with why it would not. */
-  readonly save: () => Promise<ResendTrouble | null>;
+  readonly save: () => Promise<ResendError | null>;
   readonly count: (what: 'sent' | 'removed', stream: StreamKey) => void;
 }
 

@@ -1,7 +1,7 @@
 import type { StreamKey } from '#domain/base/ids.ts';
 import { isAgreed, isOffered } from '#domain/failures/agreement.ts';
 import { chooseWay, waysOf } from '#domain/failures/choose-way.ts';
-import type { ResendPlan, ResendTask, ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendPlan, ResendTask, ResendError } from '#domain/failures/resend.ts';
 import { isUnsent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
@@ -9,7 +9,7 @@ import { admit } from '#commands/interlock/interlock.ts';
 import { deliverDirectly, findDeliveries } from './deliver-directly.ts';
 import type { Destinations } from './destinations.ts';
 import { findCopies } from './find-copies.ts';
-import type { DirectDelivery } from './hire-couriers.ts';
+import type { DirectDelivery } from './delivery-consumers.ts';
 import { harmlessCopies, publishCopies, type Copy } from './publish-copies.ts';
 import { readEach, readTracked, targetSubject } from './read-messages.ts';
 import { removeOriginals } from './remove-originals.ts';
@@ -32,7 +32,7 @@ export async function sendBatch(
   context: BatchContext,
   stream: StreamKey,
   batch: readonly TrackedMessage[],
-): Promise<ResendTrouble | null> {
+): Promise<ResendError | null> {
   const { deps, ledger, run } = context;
   const found = await findCopies(context, batch);
   const doubt = found.ok ? await findDeliveries(context, batch) : found.error;

@@ -9,7 +9,7 @@ import {
   type Handover,
   type HandoverControl,
   type HandoverStep,
-  type HandoverTrouble,
+  type HandoverError,
 } from '#domain/handovers/handover.ts';
 import { keepsWaiting, mustReopen, shownOf, type HandoverRecord } from '#domain/handovers/record.ts';
 import { invariant } from '#lib/invariant.ts';
@@ -78,7 +78,7 @@ export class HandoverRun {
   #record: HandoverRecord;
   #progress: Handover['progress'] = null;
   /** Why the latest step has stopped. */
-  #trouble: HandoverTrouble | null = null;
+  #trouble: HandoverError | null = null;
   /** What it was doing when it stopped. */
   #goesOnAs: ActiveState = 'running';
   /** The first entry in the audit log, which is opened before anything is saved. */

@@ -1,25 +1,25 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
-import type { HandoverTrouble, simpleTroubles } from '#domain/handovers/handover.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
+import type { HandoverError, simpleTroubles } from '#domain/handovers/handover.ts';
 import { isPassing } from '#collect/jetstream/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 
 /** Stops a handover's step. The run catches it, so a step reads from top to bottom. */
 class StepError extends Error {
-  constructor(readonly trouble: HandoverTrouble) {
+  constructor(readonly trouble: HandoverError) {
     super(trouble.kind);
   }
 }
 
-export function stopStep(trouble: HandoverTrouble | (typeof simpleTroubles)[number]): never {
+export function stopStep(trouble: HandoverError | (typeof simpleTroubles)[number]): never {
   throw new StepError(typeof trouble === 'string' ? { kind: trouble } : trouble);
 }
 
 /** The value of a request. Its failure stops the step. */
-export function must<Value>(result: Result<Value, AccountQueryFailure>): Value {
+export function must<Value>(result: Result<Value, AccountQueryError>): Value {
   return result.ok ? result.value : stopStep({ kind: 'request', failure: result.error });
 }
 
-export type HandoverAttempt<Value = void> = Promise<Result<Value, HandoverTrouble>>;
+export type HandoverAttempt<Value = void> = Promise<Result<Value, HandoverError>>;
 
 export async function attempt<Value>(work: () => Promise<Value>): HandoverAttempt<Value> {
   try {
@@ -31,7 +31,7 @@ export async function attempt<Value>(work: () => Promise<Value>): HandoverAttemp
 }
 
 /** Whether the cause may pass without a person: a cut link, a full state disk, or a server that is away. */
-export function mayPass(trouble: HandoverTrouble): boolean {
+export function mayPass(trouble: HandoverError): boolean {
   if (trouble.kind === 'request') return isPassing(trouble.failure);
   return ['notSaved', 'replicasBehind', 'consumersSilent', 'unread'].includes(trouble.kind);
 }

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { accountInKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
@@ -48,7 +48,7 @@ export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, page:
   });
 }
 
-type Ending = AccountQueryFailure | null;
+type Ending = AccountQueryError | null;
 
 class SubjectWatch {
   #revision = firstRevision;

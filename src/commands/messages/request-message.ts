@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { approximate } from '#domain/base/count.ts';
 import { streamKey, streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
@@ -82,7 +82,7 @@ async function askDirectly<Value>(
   place: StreamAddress,
   { body, fromReplica }: MessageRequest<Value>,
   { replicas }: StreamFacts,
-): Promise<Result<Value, AccountQueryFailure> | null> {
+): Promise<Result<Value, AccountQueryError> | null> {
   const subject = [...(deps.apiPrefix(place.account, place.domain) ?? []), 'DIRECT', 'GET', place.name];
   const answer = await deps.senders.ask(place.account, { subject, body }, deadline);
   if (!answer.ok) return answer.error.code === 'timeout' ? err({ kind: 'silent' }) : null;

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { add, compare, type Count } from '#domain/base/count.ts';
 import type { StreamAddress } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
@@ -59,7 +59,7 @@ export async function scanReplicas(
   place: StreamAddress,
   scan: ScanRequest,
   offer: (message: StoredMessage) => boolean = () => false,
-): Promise<Result<ScanResult, AccountQueryFailure> | null> {
+): Promise<Result<ScanResult, AccountQueryError> | null> {
   const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
   directGetFailures.set(deps.senders, set);
   const key = `${place.domain}\n${place.account}\n${place.name}`;

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
@@ -21,7 +21,7 @@ export interface PublishTarget {
 /** With all the headers that are sent. */
 type Outgoing = Pick<Publication, 'subject' | 'headers' | 'body'>;
 
-const wouldCancelSchedule: AccountQueryFailure = { kind: 'notSent', reason: 'wouldCancelSchedule' };
+const wouldCancelSchedule: AccountQueryError = { kind: 'notSent', reason: 'wouldCancelSchedule' };
 
 /** Whether a message without a rollup header can cost the stream another one. */
 export function canHarm({ config }: PublishTarget): boolean {

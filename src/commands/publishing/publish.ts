@@ -13,7 +13,7 @@ import {
   type ReceivingStream,
 } from '#domain/publishing/publish.ts';
 import { storedSubject, subjectRefusal } from '#domain/publishing/publish-subject.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { isRollup } from '#domain/publishing/rollup.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
@@ -43,7 +43,7 @@ const failurePause: DurationMs = 250;
 /** Others publish too, so a slow series asks again this often whether the stream has room (ms). */
 const maxCheckAge: DurationMs = 1000;
 
-type Sent = Result<PublishAck, AccountQueryFailure>;
+type Sent = Result<PublishAck, AccountQueryError>;
 
 const rollupUnconfirmed = { kind: 'notSent', reason: 'rollupUnconfirmed' } as const;
 
@@ -120,7 +120,7 @@ export function seriesWindow({ body, headers, count }: PublishManyArgs): {
 }
 
 /** Publishes a series of messages, each once. */
-export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, AccountQueryFailure> {
+export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, AccountQueryError> {
   const transport = ownConnection(deps, streamPlace(args.stream).account);
   if (!transport.ok) return transport;
   return ok(({ signal, changed, pause, turn }) => {
@@ -146,7 +146,7 @@ type AdmittedPart = Admitted<{ readonly config: StreamConfig; readonly upTo: num
 class PublishSeries {
   readonly #counts: Counts;
   #failures = 0;
-  #lastFailure: AccountQueryFailure | null = null;
+  #lastFailure: AccountQueryError | null = null;
   readonly #waiting = new Set<Promise<void>>();
 
   constructor(
@@ -177,7 +177,7 @@ class PublishSeries {
     transport: Transport,
     pause: (ms: DurationMs) => Promise<void>,
     signal: AbortSignal,
-  ): Promise<AccountQueryFailure | null> {
+  ): Promise<AccountQueryError | null> {
     const { from, every } = this.args;
     const atOnce = seriesWindow(this.args).messages;
     const now = () => deps.clock.now();

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress, type StreamKey } from '#domain/base/ids.ts';
 import { readStreamConfig } from '#domain/config/stream/wire.ts';
@@ -12,7 +12,7 @@ import { leaderReadMessages, scanLeader } from '#commands/messages/scan-forward.
 import { listConsumerStates } from '#commands/stored-messages.ts';
 import { streamClient } from '#commands/stream-client.ts';
 
-export const wouldDisplace: AccountQueryFailure = { kind: 'notSent', reason: 'wouldDisplace' };
+export const wouldDisplace: AccountQueryError = { kind: 'notSent', reason: 'wouldDisplace' };
 
 /** Each takes two requests. */
 const maxCountedSubjects = 32;

@@ -1,7 +1,7 @@
 import { copyingStream } from '#domain/streaming/move/configs.ts';
 import { isPassing, stopsCopy } from '#domain/streaming/move/hindrances.ts';
 import { readStreamMark } from '#domain/streaming/move/marks.ts';
-import type { ChannelPlan, ChannelProgress, MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { ChannelPlan, ChannelProgress, MoveError } from '#domain/streaming/move/move.ts';
 import { gapsIn, type ChannelCopy, type TargetStream } from '#domain/streaming/move/target.ts';
 import type { ChannelReport } from '#domain/streaming/system/channel.ts';
 import { err, ok } from '#lib/result.ts';
@@ -18,7 +18,7 @@ const upkeepEvery = 10_000;
 /** A message that was lost on the way to a proof looks like a difference too. */
 const maxMismatches = 3;
 
-const channelReplaced: MoveTrouble = { kind: 'obstacle', obstacle: { kind: 'channelReplaced' } };
+const channelReplaced: MoveError = { kind: 'obstacle', obstacle: { kind: 'channelReplaced' } };
 
 type ChannelExtent = Pick<ChannelReport, 'firstSeq' | 'lastSeq'>;
 
@@ -26,7 +26,7 @@ type ChannelExtent = Pick<ChannelReport, 'firstSeq' | 'lastSeq'>;
 export class ChannelMove {
   readonly ends: CopyEnds;
   step: ChannelProgress['step'];
-  trouble: MoveTrouble | null = null;
+  trouble: MoveError | null = null;
   readonly #counts: CopyCounts;
   #proof: RangeProof | null = null;
   /** The stream as it was when the proof was last extended. */

@@ -1,6 +1,6 @@
 import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
 import type { Command, Outcome } from '#domain/actions/commands/command.ts';
-import type { MoveChoices, MovePlan, MoveRefusal, MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveError } from '#domain/streaming/move/move.ts';
 import type { Result } from '#lib/result.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 
@@ -23,11 +23,11 @@ export interface MoveContext extends SourceContext {
   readonly replan: () => Promise<Result<MovePlan, MoveRefusal>>;
 }
 
-export type Attempt<Value = null> = Promise<Result<Value, MoveTrouble>>;
+export type Attempt<Value = null> = Promise<Result<Value, MoveError>>;
 
-export const sourceSilent: MoveTrouble = { kind: 'sourceSilent', detail: null };
-export const twoActive: MoveTrouble = { kind: 'twoActive' };
-export const targetSilent: MoveTrouble = { kind: 'targetSilent' };
+export const sourceSilent: MoveError = { kind: 'sourceSilent', detail: null };
+export const twoActive: MoveError = { kind: 'twoActive' };
+export const targetSilent: MoveError = { kind: 'targetSilent' };
 
 /** Channels at a time. More gain nothing, since a server delivers to all subscriptions over one connection. */
 const maxParallel = 3;

@@ -1,6 +1,6 @@
 import type { Clock } from '#domain/base/clock.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { MoveError } from '#domain/streaming/move/move.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 
 const linger: DurationMs = 20;
@@ -8,7 +8,7 @@ const linger: DurationMs = 20;
 /** Hands what arrives in callbacks to one reader. The first failure ends it. */
 export class Mailbox<Item> {
   #items: Item[] = [];
-  #trouble: MoveTrouble | null = null;
+  #trouble: MoveError | null = null;
   #wake: () => void = () => undefined;
 
   constructor(private readonly clock: Pick<Clock, 'after'>) {}
@@ -18,13 +18,13 @@ export class Mailbox<Item> {
     this.#wake();
   }
 
-  fail(trouble: MoveTrouble): void {
+  fail(trouble: MoveError): void {
     this.#trouble ??= trouble;
     this.#wake();
   }
 
   /** Everything that has arrived. Empty: nothing did within `patience`. Waits a moment longer for `wanted` items. */
-  async take(patience: DurationMs, wanted = 1): Promise<Result<readonly Item[], MoveTrouble>> {
+  async take(patience: DurationMs, wanted = 1): Promise<Result<readonly Item[], MoveError>> {
     await this.#until(1, patience);
     if (this.#items.length > 0) await this.#until(wanted, linger);
     const items = this.#items;

@@ -1,5 +1,5 @@
 import { requestOwnUser } from '#collect/access/own-user.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { streamKey, streamName } from '#domain/base/ids.ts';
 import { placementContext } from '#domain/cluster/placement/constraints.ts';
 import { serverLimits } from '#domain/config/stream/context.ts';
@@ -17,7 +17,7 @@ import { accountClient } from '#commands/stream-client.ts';
 
 type MarksByName = ReadonlyMap<string, ConsumerMark | null>;
 
-const partialList: AccountQueryFailure = { kind: 'silent' };
+const partialList: AccountQueryError = { kind: 'silent' };
 
 /** `probedAckPending`: the servers' `max_ack_pending`, in case they do not report it. */
 export async function readTarget(

@@ -3,7 +3,7 @@ import { serverLimits } from '#domain/config/stream/context.ts';
 import { phaseOfRun, type RunState } from '#domain/runs/run.ts';
 import { Runner, type RunKind, type StepOutcome } from '#domain/runs/runner.ts';
 import { blockedIn, unswitched } from '#domain/streaming/move/hindrances.ts';
-import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '#domain/streaming/move/move.ts';
+import type { MovePlan, MoveReport, MoveRun, SwitchError } from '#domain/streaming/move/move.ts';
 import { paceOf, withSample, type PaceSample } from '#domain/streaming/move/pace.ts';
 import { sleep } from '#lib/waiting.ts';
 import { ChannelMove } from './channel-move.ts';
@@ -31,7 +31,7 @@ export class RunningMove {
   readonly #startedAt: LocalMs;
   #endedAt: LocalMs | null = null;
   #isSwitching = false;
-  #hindrances: readonly SwitchHindrance[] = [];
+  #hindrances: readonly SwitchError[] = [];
   #obstacles: MoveRun['obstacles'];
   #nextPlanAt: number;
   /** Of servers that do not report it. `null`: not probed yet. */

@@ -1,5 +1,5 @@
 import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
-import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { MoveError } from '#domain/streaming/move/move.ts';
 import { copySubject, gapSubject, timestampHeader } from '#domain/streaming/move/names.ts';
 import { failureOf, refusalOf } from '#collect/jetstream/errors.ts';
 import { err, ok } from '#lib/result.ts';
@@ -21,7 +21,7 @@ export interface StreamWriter {
 export interface WriterListener {
   /** Everything up to this sequence. */
   readonly stored: (sequence: number) => void;
-  readonly failed: (trouble: MoveTrouble) => void;
+  readonly failed: (trouble: MoveError) => void;
 }
 
 interface Outgoing {
@@ -55,7 +55,7 @@ export async function withWriter<Value>(
   const { sender, transport } = connected.value;
   const state = { written: 0, stored: 0 };
   const drained = new Mailbox<null>(deps.clock);
-  const fail = (trouble: MoveTrouble) => {
+  const fail = (trouble: MoveError) => {
     drained.fail(trouble);
     listener.failed(trouble);
   };

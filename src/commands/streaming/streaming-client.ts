@@ -1,6 +1,6 @@
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ChannelMessage } from '#domain/streaming/move/digest.ts';
-import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { MoveError } from '#domain/streaming/move/move.ts';
 import { ownClientPrefix } from '#domain/streaming/move/names.ts';
 import { randomId } from '#lib/random-id.ts';
 import { err, ok } from '#lib/result.ts';
@@ -118,6 +118,6 @@ function asker({ deps }: SourceContext, transport: Transport) {
 }
 
 /** In the words of the server's own error. */
-function troubleOf({ code }: TransportError): MoveTrouble {
+function troubleOf({ code }: TransportError): MoveError {
   return code === 'denied' ? { kind: 'sourceSilent', detail: 'Permissions Violation' } : sourceSilent;
 }

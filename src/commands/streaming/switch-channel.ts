@@ -3,7 +3,7 @@ import { isLimit } from '#domain/config/stream/context.ts';
 import { streamWithInFlight, switchedStream } from '#domain/streaming/move/configs.ts';
 import { isAtPosition, planConsumers } from '#domain/streaming/move/durables.ts';
 import { isPassing } from '#domain/streaming/move/hindrances.ts';
-import type { ChannelPlan, MovedDurable, SwitchHindrance } from '#domain/streaming/move/move.ts';
+import type { ChannelPlan, MovedDurable, SwitchError } from '#domain/streaming/move/move.ts';
 import { err, ok } from '#lib/result.ts';
 import type { ChannelMove } from './channel-move.ts';
 import { targetSilent, type Attempt } from './context.ts';
@@ -19,7 +19,7 @@ export async function moveDurables(
   move: ChannelMove,
   plan: ChannelPlan,
   placed: Set<string>,
-): Attempt<readonly MovedDurable[] | SwitchHindrance> {
+): Attempt<readonly MovedDurable[] | SwitchError> {
   const { ends } = move;
   const { context, source, stream } = ends;
   const [channel, copy, marks] = await Promise.all([

@@ -1,6 +1,6 @@
 import type { DurationMs } from '#domain/base/time.ts';
 import { hindrancesBetween, isPassing, unswitched } from '#domain/streaming/move/hindrances.ts';
-import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '#domain/streaming/move/move.ts';
+import type { ChannelPlan, MovedDurable, MovePlan, SwitchError } from '#domain/streaming/move/move.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ChannelMove } from './channel-move.ts';
@@ -12,7 +12,7 @@ const quietTime: DurationMs = 2000;
 /** A step that keeps meeting a passing trouble is given up after this long (ms). It covers a failover or an election. */
 const giveUpAfter: DurationMs = 30_000;
 
-type Outcome<Value = null> = Promise<Result<Value, readonly SwitchHindrance[]>>;
+type Outcome<Value = null> = Promise<Result<Value, readonly SwitchError[]>>;
 
 /**
  * No stream is opened before all are complete and NATS Streaming has stood still throughout. Until then, a switch that
@@ -32,9 +32,9 @@ export async function switchOver(
   const moves = movesFor(first.value);
   const forAll = async (
     plan: MovePlan,
-    step: (move: ChannelMove, plan: ChannelPlan) => Attempt<SwitchHindrance | null>,
+    step: (move: ChannelMove, plan: ChannelPlan) => Attempt<SwitchError | null>,
   ): Outcome => {
-    const hindrances: SwitchHindrance[] = [];
+    const hindrances: SwitchError[] = [];
     await inParallel(unswitched(plan), async (channel) => {
       const move = moves.get(channel.channel);
       const done = move ? await persist(context, () => step(move, channel)) : err(sourceSilent);
@@ -79,7 +79,7 @@ export async function switchOver(
   return opened.ok ? currentPlan(context) : opened;
 }
 
-async function catchUp(move: ChannelMove, plan: ChannelPlan): Attempt<SwitchHindrance | null> {
+async function catchUp(move: ChannelMove, plan: ChannelPlan): Attempt<SwitchError | null> {
   move.see(plan);
   move.doubt();
   while (move.isDue(true) && !move.ends.context.signal.aborted) {
@@ -91,7 +91,7 @@ async function catchUp(move: ChannelMove, plan: ChannelPlan): Attempt<SwitchHind
 }
 
 /** Moving the durables may have taken minutes. */
-async function confirm(move: ChannelMove): Attempt<SwitchHindrance | null> {
+async function confirm(move: ChannelMove): Attempt<SwitchError | null> {
   const isProven = await move.isProven();
   if (!isProven.ok) return isProven;
   if (isProven.value) return ok(null);

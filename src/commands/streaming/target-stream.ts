@@ -1,12 +1,12 @@
 import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
 import { isTransientRefusal } from '#domain/actions/commands/refusal.ts';
 import { streamKey, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { MessageStamp } from '#domain/streaming/move/digest.ts';
 import { readStreamMark } from '#domain/streaming/move/marks.ts';
-import type { MoveTrouble } from '#domain/streaming/move/move.ts';
+import type { MoveError } from '#domain/streaming/move/move.ts';
 import { timestampIn } from '#domain/streaming/move/names.ts';
 import type { TargetStream } from '#domain/streaming/move/target.ts';
 import { failureOf, isPassing, isRefusal } from '#collect/jetstream/errors.ts';
@@ -25,14 +25,14 @@ import { targetSilent, type Attempt, type MoveContext } from './context.ts';
 const changeDeadline: DurationMs = 15_000;
 const pullExpiry: DurationMs = 3000;
 
-export function targetTrouble(failure: AccountQueryFailure): MoveTrouble {
+export function targetTrouble(failure: AccountQueryError): MoveError {
   // The next turn reads again where the stream ends.
   const mayPass =
     isPassing(failure) || isRefusal(failure, 'wrongLastSequence') || ['aborted', 'unreadable'].includes(failure.kind);
   return mayPass ? targetSilent : { kind: 'targetRefused', failure };
 }
 
-function asAttempt<Value>(result: Result<Value, AccountQueryFailure>): Result<Value, MoveTrouble> {
+function asAttempt<Value>(result: Result<Value, AccountQueryError>): Result<Value, MoveError> {
   return result.ok ? result : err(targetTrouble(result.error));
 }
 

@@ -1,7 +1,7 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { ServerName, StreamAddress } from '#domain/base/ids.ts';
 import type { ServerMs } from '#domain/base/time.ts';
-import type { Hindrance } from '#domain/runs/verification.ts';
+import type { VerificationError } from '#domain/runs/verification.ts';
 import { isPassing } from '#collect/jetstream/errors.ts';
 import { err, type Result } from '#lib/result.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
@@ -9,7 +9,7 @@ import { replicatedStreamReply, type ReplicatedStream } from '#wire/ops/verifica
 import type { PipelineDeps } from '#commands/deps.ts';
 import { streamClient } from '#commands/stream-client.ts';
 
-export type Tried<Value> = Promise<Result<Value, Hindrance>>;
+export type Tried<Value> = Promise<Result<Value, VerificationError>>;
 
 export interface ReadContext {
   readonly deps: PipelineDeps;
@@ -55,11 +55,11 @@ export async function askLeader({ deps, place, signal }: ReadContext): Tried<Rep
   return waitUntil(wait, look, (seen) => seen.ok || !mayPass(seen.error));
 }
 
-export function mayPass({ kind }: Hindrance): boolean {
+export function mayPass({ kind }: VerificationError): boolean {
   return kind === 'noResponse';
 }
 
-export function hindranceOf(failure: AccountQueryFailure): Hindrance {
+export function hindranceOf(failure: AccountQueryError): VerificationError {
   const { kind } = failure;
   if (kind === 'refused' && !isPassing(failure)) return { kind, description: failure.description };
   if (kind === 'unreadable' || kind === 'unsendable' || kind === 'tooLarge') return { kind: 'unreadable' };

@@ -2,7 +2,7 @@ import { serverName, streamPlace, type ServerName, type StreamKey } from '#domai
 import type { DurationMs } from '#domain/base/time.ts';
 import { completeServers, type Comparison } from '#domain/cluster/verification/comparison.ts';
 import type { PeerFacts } from '#domain/replies/raft.ts';
-import type { Hindrance } from '#domain/runs/verification.ts';
+import type { VerificationError } from '#domain/runs/verification.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ReplicatedStream } from '#wire/ops/verification.ts';
@@ -28,7 +28,7 @@ const rangeSize = 100_000;
 const messageBytes = 256;
 /** Each server expires messages by its own clock and timer (ms). */
 const expiryMargin: DurationMs = 60_000;
-const withoutConsumers: readonly Hindrance['kind'][] = ['needsLeaders', 'consumerRefused', 'denied'];
+const withoutConsumers: readonly VerificationError['kind'][] = ['needsLeaders', 'consumerRefused', 'denied'];
 
 /** Compares every message of a stream's replicas. Acknowledges and removes nothing. */
 export async function verifyStream(deps: PipelineDeps, order: VerifyOrder): Tried<Comparison> {

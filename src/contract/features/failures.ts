@@ -18,7 +18,7 @@ import type {
   ResendPlanning,
   ResendRequest,
   ResendSource,
-  ResendTrouble,
+  ResendError,
 } from '#domain/failures/resend.ts';
 import type { TrackedRef } from '#domain/failures/tracked-message.ts';
 import { maxMatches, maxSearchTextLength } from '#domain/messages/reading/message-search.ts';
@@ -158,7 +158,7 @@ export const failuresContract = {
   startResend: operation({
     access: sending,
     args: limited(v.object({ ...request, basis: id }), maySendAgain),
-    value: typed<Result<string, ResendTrouble>>(),
+    value: typed<Result<string, ResendError>>(),
     audit: 'actions',
     tenant: { rate: 'runs' },
   }),

@@ -7,7 +7,7 @@ import {
   type DestinationAccount,
   type Handover,
   type HandoverChoices,
-  type HandoverTrouble,
+  type HandoverError,
   type StreamInCluster,
 } from '#domain/handovers/handover.ts';
 import type { HandoverPlan, StartRefusal } from '#domain/handovers/plan.ts';
@@ -48,7 +48,7 @@ export const handoversContract = {
   planHandover: operation({
     access: handingOver,
     args: choices,
-    value: typed<Result<HandoverPlan, HandoverTrouble>>(),
+    value: typed<Result<HandoverPlan, HandoverError>>(),
     audit: 'readsOnly',
   }),
   /** Responds with the handover's id. Its audit entry ends when it does. `removes`: the confirmed plan removes messages. */

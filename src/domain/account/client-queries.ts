@@ -6,7 +6,7 @@ import type { ServerMs } from '#domain/base/time.ts';
 import type { KeysReport, TransferReport } from '#domain/buckets/buckets.ts';
 import type { SubjectWatchArgs, SubjectWatchReport } from '#domain/live-subjects/watch.ts';
 import type { PublishManyArgs, PublishManyReport } from '#domain/publishing/publish.ts';
-import type { AccountQueryFailure } from './queries.ts';
+import type { AccountQueryError } from './queries.ts';
 
 export interface BucketArgs {
   /** The bucket's stream. */
@@ -67,4 +67,4 @@ export interface JobUpdate {
 export type JobEnd =
   | { readonly kind: 'done' }
   | { readonly kind: 'stopped' }
-  | { readonly kind: 'failed'; readonly failure: AccountQueryFailure };
+  | { readonly kind: 'failed'; readonly failure: AccountQueryError };

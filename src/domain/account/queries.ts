@@ -15,7 +15,7 @@ export interface StreamConfigResult {
 }
 
 /** Why a query failed. */
-export type AccountQueryFailure =
+export type AccountQueryError =
   /** The account's API is not reachable from here. */
   | { readonly kind: 'noAccess' }
   /** The query needs the account's own connection. */

@@ -1,11 +1,11 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { AccountId, ConsumerKey, StreamKey } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import { failureStates, isOpen, type FailureState } from '#domain/cluster/model/failure-state.ts';
 import type { BodyStart } from '#domain/messages/bodies/body-start.ts';
 import type { Preview } from '#domain/messages/bodies/preview.ts';
 import type { FailureLedger } from './ledger.ts';
-import type { ResendTrouble } from './resend.ts';
+import type { ResendError } from './resend.ts';
 import type { FailureEvent, TrackedMessage, TrackedRef } from './tracked-message.ts';
 
 export interface FailureReason {
@@ -92,14 +92,14 @@ export interface FailurePage extends FailureTally {
 }
 
 /** Why copies of a stream's failed messages are not being made. `noStream`: the stream for them does not exist. */
-export type KeepProblem = AccountQueryFailure | { readonly kind: 'noStream' };
+export type KeepProblem = AccountQueryError | { readonly kind: 'noStream' };
 
 export interface FailureListing extends FailurePage {
   readonly at: LocalMs;
   /** Messages whose contents the filter or the grouping needs, and that have not been read yet. */
   readonly unread: number;
   /** Why some of them cannot be read. */
-  readonly problem: AccountQueryFailure | null;
+  readonly problem: AccountQueryError | null;
   /** Unsettled failures that the list had no room for. */
   readonly overflow: number;
   readonly firstListened: LocalMs | null;
@@ -109,7 +109,7 @@ export interface FailureListing extends FailurePage {
   /** The streams whose failed messages are kept. */
   readonly kept: readonly { readonly stream: StreamKey; readonly problem: KeepProblem | null }[];
   /** What has stopped the filter's run. */
-  readonly trouble: ResendTrouble | null;
+  readonly trouble: ResendError | null;
 }
 
 /** What is shown of a listed message's contents. A message that is gone has none. */
@@ -123,7 +123,7 @@ export interface FailurePreview extends TrackedRef {
 export interface FailurePreviews {
   readonly previews: readonly FailurePreview[];
   /** Why some messages could not be read. */
-  readonly problem: AccountQueryFailure | null;
+  readonly problem: AccountQueryError | null;
 }
 
 /** What reading a message has told. `undefined`: it is gone, or has not been read. */

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Count } from '#domain/base/count.ts';
 import type { AccountId, ConsumerKey, StreamKey } from '#domain/base/ids.ts';
 import type { RangeArgs } from '#domain/messages/reading/message-search.ts';
@@ -118,11 +118,11 @@ export interface ResendPlan {
 export type ResendPlanning =
   | { readonly kind: 'reading'; readonly done: number; readonly of: number }
   | { readonly kind: 'ready'; readonly plan: ResendPlan }
-  | { readonly kind: 'failed'; readonly trouble: ResendTrouble };
+  | { readonly kind: 'failed'; readonly trouble: ResendError };
 
 /** What keeps a run from being planned, from starting, or from going on. */
-export type ResendTrouble =
-  | AccountQueryFailure
+export type ResendError =
+  | AccountQueryError
   /** Another consumer or stream would now get the messages, or the messages themselves have changed. */
   | { readonly kind: 'planChanged' }
   /** The service cannot note in its state folder what it is about to send. */

@@ -2,7 +2,7 @@
  * In a handover, one stream takes over from another: in a conversion, in a failover to a mirror, and when the origin
  * comes back afterwards. `docs/internals/handovers.md` gives an overview.
  */
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { AccountId, DomainName, StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 
@@ -108,12 +108,12 @@ export const simpleTroubles = [
 ] as const;
 
 /** Why a handover has stopped. */
-export type HandoverTrouble =
+export type HandoverError =
   | { readonly kind: (typeof simpleTroubles)[number] }
   | { readonly kind: 'differs'; readonly sequence: number }
   | { readonly kind: 'lacks'; readonly sequence: number }
   | { readonly kind: 'replicaShort'; readonly server: string }
-  | { readonly kind: 'request'; readonly failure: AccountQueryFailure };
+  | { readonly kind: 'request'; readonly failure: AccountQueryError };
 
 export const handoverStates = [
   'running',
@@ -150,7 +150,7 @@ export interface Handover extends HandoverTask {
   /** The index of the step that is under way or comes next. */
   readonly step: number;
   readonly state: (typeof handoverStates)[number];
-  readonly trouble: HandoverTrouble | null;
+  readonly trouble: HandoverError | null;
   /** A conversion that was taken back after its first switch goes on to the old settings. */
   readonly isReturning: boolean;
   readonly tally: HandoverTally;

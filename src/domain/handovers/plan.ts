@@ -5,7 +5,7 @@ import { anyHas, type ServerVersions, type Version } from '#domain/base/version.
 import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import type { KeptConsumer } from './consumers.ts';
-import type { Handover, HandoverTrouble } from './handover.ts';
+import type { Handover, HandoverError } from './handover.ts';
 
 /** A stream as its leader reports it. */
 export interface SeenStream extends StreamIdentity {
@@ -180,7 +180,7 @@ export interface OrderedPlan {
   readonly order: HandoverOrder | null;
 }
 
-export type StartRefusal = HandoverTrouble | { readonly kind: 'planChanged' };
+export type StartRefusal = HandoverError | { readonly kind: 'planChanged' };
 
 export function refusedPlan(...obstacles: readonly ObstacleCode[]): OrderedPlan {
   const remarks = remarksOf(obstacles.map((code) => [code, true] as const));

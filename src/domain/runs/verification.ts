@@ -14,7 +14,7 @@ export interface VerificationTask {
 export const defaultReadRate = 10;
 
 /** Why a stream's replicas could not be verified. */
-export type Hindrance =
+export type VerificationError =
   | { readonly kind: 'oneReplica' | 'needsLeaders' | 'changed' | 'unsettled' | 'cancelled' }
   | { readonly kind: 'noAccess' | 'denied' | 'noResponse' | 'unreadable' }
   | { readonly kind: 'refused' | 'consumerRefused'; readonly description: string }
@@ -26,7 +26,7 @@ export type VerificationAttempt =
   | { readonly kind: 'waiting' }
   /** `reads`: the messages read so far, of all replicas together. */
   | { readonly kind: 'reading'; readonly reads: number }
-  | { readonly kind: 'hindered'; readonly why: Hindrance };
+  | { readonly kind: 'hindered'; readonly why: VerificationError };
 
 export interface StreamVerification {
   readonly stream: StreamKey;

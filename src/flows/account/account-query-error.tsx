@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { AccountId } from '#domain/base/ids.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { noLeader } from '#state/account/use-account-query.ts';
@@ -14,7 +14,7 @@ import { AccountSignIn } from '#flows/access/account-sign-in.tsx';
 import { isAccessFailure } from '#flows/blocked.ts';
 
 interface AccountQueryErrorNoticeProps {
-  readonly problem: AccountQueryFailure | OpError;
+  readonly problem: AccountQueryError | OpError;
   readonly account: AccountId;
   readonly onRetry?: () => void;
   /** Goes on after a sign-in. Defaults to `onRetry`. */
@@ -56,7 +56,7 @@ export function AccountQueryErrorNotice({
 const streamNotFound = 10059;
 
 /** Returns one sentence, without the server's own message. */
-function describeQueryError(t: Translate, problem: AccountQueryFailure | OpError): string {
+function describeQueryError(t: Translate, problem: AccountQueryError | OpError): string {
   if ('code' in problem && !('kind' in problem))
     return describeServiceRefusal(t, problem) ?? t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { Result } from '#lib/result.ts';
 import type { HostQuestion } from '#state/frame.ts';
@@ -20,7 +20,7 @@ export interface ConfirmDialogProps {
   readonly toType: string | null;
   readonly question: () => HostQuestion;
   /** Runs once per click. The dialog stays open on failure. */
-  readonly onConfirm: () => Promise<Result<unknown, AccountQueryFailure | OpError>>;
+  readonly onConfirm: () => Promise<Result<unknown, AccountQueryError | OpError>>;
   readonly onClose: () => void;
 }
 
@@ -29,7 +29,7 @@ export function ConfirmDialog({ title, body, confirm, toType, question, onConfir
   const { t } = useTranslation();
   const typed = useTypedName(toType ?? '');
   const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
+  const [problem, setProblem] = useState<AccountQueryError | OpError | null>(null);
   const run = async () => {
     setBusy(true);
     setProblem(null);

@@ -1,6 +1,6 @@
 import type { BackupFault } from '#domain/backups/backup.ts';
 import { maxBackupBytes } from '#domain/base/files.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { formatBytes } from '#text/format.ts';
 import { literal } from '#text/literal.ts';
@@ -26,7 +26,7 @@ const explainedErrorCodes = [
 ] as const;
 
 /** Describes why a request failed. The server's message is shown literally. */
-export function describeQueryFailure(t: Translate, failure: AccountQueryFailure | OpError): string {
+export function describeQueryFailure(t: Translate, failure: AccountQueryError | OpError): string {
   if (!('kind' in failure))
     return (
       describeServiceRefusal(t, failure) ?? t(`client:failure.${failure.code === 'engineLost' ? 'cutOff' : 'lost'}`)

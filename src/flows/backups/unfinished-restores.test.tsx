@@ -5,7 +5,7 @@ import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { startI18n } from '#app/i18n/start.ts';
 import type { RestoreLeftovers } from '#domain/backups/restore-leftovers.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { AuditEntry } from '#domain/actions/audit/entry.ts';
 import { accountId, domainName } from '#domain/base/ids.ts';
 import { localMs } from '#domain/base/time.ts';
@@ -30,7 +30,7 @@ const nothing = { rows: [], loaded: true };
 
 /** The state shown for an unfinished restore, given the engine's response. */
 async function shownFor(
-  answer: Result<Result<RestoreLeftovers, AccountQueryFailure>, OpError>,
+  answer: Result<Result<RestoreLeftovers, AccountQueryError>, OpError>,
 ): Promise<string | undefined> {
   const client = {
     visible: () => undefined,

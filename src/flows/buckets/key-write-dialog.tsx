@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { textOf } from '#domain/messages/bodies/utf8.ts';
 import { bodyOf, lacksContent } from '#domain/publishing/body-file.ts';
 import { isKey, isPortableKey } from '#domain/buckets/buckets.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { count, type Count } from '#domain/base/count.ts';
 import { type StreamKey, streamPlace } from '#domain/base/ids.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
@@ -71,7 +71,7 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
   const encoded = useEncoded(account, file === null ? type : '', value);
   const [seen] = useState({ revision, at });
   const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
+  const [problem, setProblem] = useState<AccountQueryError | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
   const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
   const refused = lacksContent(file) ? t('client:file.lacking') : encoded?.ok === false ? encoded.error : fault;

@@ -1,6 +1,6 @@
 import type { AccountId } from '#domain/base/ids.ts';
 import type { KeepProblem } from '#domain/failures/listing.ts';
-import type { ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendError } from '#domain/failures/resend.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { useIsAccountReachable } from '#state/account/use-access.ts';
 import type { Translate } from '#text/translator.ts';
@@ -9,7 +9,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { MissingAccess } from '#flows/access/missing-access.tsx';
 import { describeQueryFailure } from '#flows/account/failure-text.ts';
 export interface FailureTroubleProps {
-  readonly trouble: ResendTrouble | KeepProblem | OpError;
+  readonly trouble: ResendError | KeepProblem | OpError;
   /** The accounts that it may be about. */
   readonly accounts: readonly AccountId[];
 }

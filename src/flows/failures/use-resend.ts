@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { DurationMs } from '#domain/base/time.ts';
-import type { ResendPlanning, ResendSource, ResendChoices, ResendTrouble } from '#domain/failures/resend.ts';
+import type { ResendPlanning, ResendSource, ResendChoices, ResendError } from '#domain/failures/resend.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { randomId } from '#lib/random-id.ts';
 import type { Result } from '#lib/result.ts';
@@ -24,7 +24,7 @@ export function useResend(source: ResendSource | null, choices: ResendChoices) {
   const engine = useEngine();
   const [draft, setDraft] = useState(randomId);
   const [isStarting, setStarting] = useState(false);
-  const [refusal, setRefusal] = useState<ResendTrouble | OpError | null>(null);
+  const [refusal, setRefusal] = useState<ResendError | OpError | null>(null);
   const request = source === null ? undefined : { draft, source, choices };
   const { data, isPlaceholderData, refetch } = useRequest('planResend', request, {
     refetchInterval: ({ state }) => !isStarting && periodOf(state.data),

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { AckResponse, DeliveredMessage, FetchEnd } from '#domain/account/consume.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { compare } from '#domain/base/count.ts';
 import type { ConsumerKey } from '#domain/base/ids.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
@@ -13,7 +13,7 @@ export type DeliveryState =
   | { readonly kind: 'open' }
   | { readonly kind: 'sending'; readonly verdict: AckResponse['kind'] }
   | { readonly kind: 'settled'; readonly verdict: AckResponse['kind'] }
-  | { readonly kind: 'failed'; readonly failure: AccountQueryFailure | OpError };
+  | { readonly kind: 'failed'; readonly failure: AccountQueryError | OpError };
 
 export interface DeliveryItem {
   readonly id: number;
@@ -26,7 +26,7 @@ export interface DeliveryItem {
 export type FetchOutcome =
   | { readonly kind: 'ended'; readonly end: FetchEnd; readonly count: number; readonly text: string }
   | { readonly kind: 'givenUp' }
-  | { readonly kind: 'failed'; readonly failure: AccountQueryFailure | OpError };
+  | { readonly kind: 'failed'; readonly failure: AccountQueryError | OpError };
 
 export interface Deliveries {
   /** Newest first. */

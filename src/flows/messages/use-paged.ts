@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { Result } from '#lib/result.ts';
 import { isRetryableFailure, transientRetryDelay } from '#state/account/use-account-query.ts';
 
-export type PageLoadError = AccountQueryFailure | OpError;
+export type PageLoadError = AccountQueryError | OpError;
 
 /** The pages loaded so far. */
 export interface Paged<Page> {

@@ -2,7 +2,7 @@
 import { act, cleanup, renderHook } from '@testing-library/react';
 import type { PropsWithChildren } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { EngineClient } from '#state/engine/engine-client.ts';
@@ -11,7 +11,7 @@ import { useTail } from './use-tail.ts';
 
 /** The sequences stored in the stream. */
 let stored: number[] = [];
-let failure: AccountQueryFailure | null = null;
+let failure: AccountQueryError | null = null;
 
 function page({
   order,
@@ -19,7 +19,7 @@ function page({
 }: {
   readonly order: string;
   readonly from: number | null;
-}): Result<unknown, AccountQueryFailure> {
+}): Result<unknown, AccountQueryError> {
   if (failure !== null) return err(failure);
   const lastSeq = stored.at(-1) ?? 0;
   const found = order === 'newest' ? stored.toReversed() : stored.filter((seq) => seq >= (from ?? 1));

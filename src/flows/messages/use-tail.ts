@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { MessagePage, Order } from '#domain/messages/reading/messages.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { add, approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
@@ -20,7 +20,7 @@ export interface Tail {
   /** Newest first. */
   readonly rows: readonly MessageListRow[];
   readonly last: MessagePage | null;
-  readonly failure: AccountQueryFailure | OpError | null;
+  readonly failure: AccountQueryError | OpError | null;
 }
 
 const emptyTail: Tail = { rows: [], last: null, failure: null };

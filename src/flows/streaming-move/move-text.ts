@@ -1,10 +1,4 @@
-import type {
-  ChannelObstacle,
-  ConsumerPlan,
-  MoveCaveat,
-  MoveTrouble,
-  SwitchHindrance,
-} from '#domain/streaming/move/move.ts';
+import type { ChannelObstacle, ConsumerPlan, MoveCaveat, MoveError, SwitchError } from '#domain/streaming/move/move.ts';
 import type { ChannelLimits } from '#domain/streaming/system/channel.ts';
 import type { MoveFailure } from '#state/actions/use-move.ts';
 import { formatBytes, formatDuration } from '#text/format.ts';
@@ -49,7 +43,7 @@ export function describeCaveat(t: Translate, caveat: MoveCaveat): string {
   return t(`streaming-plan:caveat.${caveat.kind}`, 'count' in caveat ? { count: caveat.count } : {});
 }
 
-export function describeTrouble(t: Translate, trouble: MoveTrouble): string {
+export function describeTrouble(t: Translate, trouble: MoveError): string {
   switch (trouble.kind) {
     case 'sourceSilent':
       return joinSentences([
@@ -74,7 +68,7 @@ export function describeTrouble(t: Translate, trouble: MoveTrouble): string {
   }
 }
 
-export function describeHindrance(t: Translate, hindrance: SwitchHindrance): string {
+export function describeHindrance(t: Translate, hindrance: SwitchError): string {
   if (hindrance.kind !== 'trouble') return t(`streaming-move:hindrance.${hindrance.kind}`);
   const { trouble } = hindrance;
   // At the switch, a failed action does not end the channel's copy.
@@ -83,7 +77,7 @@ export function describeHindrance(t: Translate, hindrance: SwitchHindrance): str
 }
 
 /** The engine writes `>` for what hinders every channel. */
-export function hinderedName(t: Translate, hindrance: SwitchHindrance): string {
+export function hinderedName(t: Translate, hindrance: SwitchError): string {
   if (hindrance.kind === 'durableOnline') return `${hindrance.channel}/${hindrance.consumer}`;
   return hindrance.channel === '>' ? t('streaming-move:allChannels') : hindrance.channel;
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { streamPlace } from '#domain/base/ids.ts';
 import { phaseOfRun } from '#domain/runs/run.ts';
-import { defaultReadRate, type Hindrance, type StreamVerification } from '#domain/runs/verification.ts';
+import { defaultReadRate, type VerificationError, type StreamVerification } from '#domain/runs/verification.ts';
 import { controlRun, useRuns } from '#state/actions/use-runs.ts';
 import { useEngine } from '#state/engine/engine-context.tsx';
 import { useMayRun } from '#state/sign-in/use-person.ts';
@@ -29,7 +29,7 @@ export function VerifyControls({ all, resumes, isPrimary }: VerifyControlsProps)
   const run = useRuns()
     .filter((one) => phaseOfRun(one) === 'active')
     .find(({ task }) => task.kind === 'verification' && task.streams.some((stream) => streams.has(stream)));
-  const hinderedBy = (...kinds: readonly Hindrance['kind'][]) =>
+  const hinderedBy = (...kinds: readonly VerificationError['kind'][]) =>
     all.filter(({ attempt }) => attempt?.kind === 'hindered' && kinds.includes(attempt.why.kind));
   const asksConsent = isPrimary || movesLeaders || hinderedBy('needsLeaders', 'consumerRefused', 'denied').length > 0;
   const start = async () => {

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { AccountId } from '#domain/base/ids.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { Notice } from '#ui/notice.tsx';
@@ -8,7 +8,7 @@ import { isAccessFailure } from '#flows/blocked.ts';
 import { failureReasonText } from './failure-reason.ts';
 
 interface UnreadNoticeProps {
-  readonly failure: AccountQueryFailure | OpError;
+  readonly failure: AccountQueryError | OpError;
   readonly account: AccountId;
 }
 

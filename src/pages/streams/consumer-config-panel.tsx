@@ -1,5 +1,5 @@
 import type { ConsumerInfoResult } from '#domain/account/consumer.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { consumerPlace, streamPlace } from '#domain/base/ids.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
@@ -20,7 +20,7 @@ import { describeAckPolicy, describeDeliverPolicy, describeReplicas } from './co
 interface ConfigProps {
   readonly consumer: ConsumerModel;
   readonly detail: ConsumerInfoResult | null;
-  readonly failure: AccountQueryFailure | OpError | null;
+  readonly failure: AccountQueryError | OpError | null;
 }
 
 /** Shows a consumer's configuration: the key settings in readable form, the rest under their server names. */
@@ -182,7 +182,7 @@ function ConfigUnavailable({
   failure,
 }: {
   readonly consumer: ConsumerModel;
-  readonly failure: AccountQueryFailure | OpError;
+  readonly failure: AccountQueryError | OpError;
 }) {
   const { t } = useTranslation();
   const kind = 'kind' in failure ? failure.kind : null;

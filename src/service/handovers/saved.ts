@@ -1,6 +1,6 @@
 /** The two documents of the state folder that handovers use. */
 import * as v from 'valibot';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { serverMs } from '#domain/base/time.ts';
 import { handoverKinds, handoverStates, simpleTroubles, stepNames } from '#domain/handovers/handover.ts';
 import type { OriginNote } from '#domain/handovers/origin-note.ts';
@@ -15,7 +15,7 @@ const number = v.number();
 const serverTime = v.nullable(v.pipe(number, v.transform(serverMs)));
 const end = v.object({ cluster: v.nullable(v.string()), stream });
 const consumers = list(v.object({ name: v.string(), settings: v.string(), floor: number, delivered: number }));
-const failure = v.custom<AccountQueryFailure>((value) => isRecord(value) && typeof value['kind'] === 'string');
+const failure = v.custom<AccountQueryError>((value) => isRecord(value) && typeof value['kind'] === 'string');
 
 const record: v.GenericSchema<unknown, HandoverRecord> = v.object({
   id: v.string(),

@@ -2,7 +2,7 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { EngineClient } from '#state/engine/engine-client.ts';
@@ -16,9 +16,9 @@ import {
 } from './use-account-query.ts';
 
 const stream = 'S' as StreamKey;
-const unresponsive: AccountQueryFailure = { kind: 'silent' };
+const unresponsive: AccountQueryError = { kind: 'silent' };
 
-type Answer = Result<unknown, AccountQueryFailure>;
+type Answer = Result<unknown, AccountQueryError>;
 let answers: ((answer: Answer) => void)[] = [];
 
 /** Every request stays pending until the test resolves it. */

@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { CallOptions } from '#state/engine/engine-client.ts';
@@ -13,7 +13,7 @@ import { trust } from '#state/engine/trust.ts';
 /** A query's result or failure. An {@link OpError} has a `code`; a failure from the account has a `kind`. */
 export type AccountQueryResult<Name extends AccountQueryName> = Result<
   AccountQueries[Name]['value'],
-  AccountQueryFailure | OpError
+  AccountQueryError | OpError
 >;
 
 /** Runs an account query, once per call. Never rejects. */
@@ -111,7 +111,7 @@ export const transientRetryDelay = 2000;
 export const noLeader = 10008;
 
 /** Whether retrying may help: the target is not reachable yet, right after sign-in, or not at the moment. */
-export function isRetryableFailure(failure: AccountQueryFailure | OpError): boolean {
+export function isRetryableFailure(failure: AccountQueryError | OpError): boolean {
   if (!('kind' in failure)) return failure.code !== 'forbidden' && failure.code !== 'malformed';
   if (failure.kind === 'refused') return failure.code === noLeader;
   return failure.kind === 'noAccess' || failure.kind === 'notLive' || failure.kind === 'silent';

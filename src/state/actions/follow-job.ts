@@ -1,5 +1,5 @@
 import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '#domain/account/client-queries.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { RunAccountQuery } from '#state/account/use-account-query.ts';
 
@@ -10,10 +10,10 @@ export type JobView<Report extends JobReport = JobReport> =
   | { readonly state: 'running'; readonly report: Report }
   | { readonly state: 'ended'; readonly report: Report; readonly end: JobEnd }
   /** The job did not start, or stopped reporting: the engine is gone, or the job expired unread. */
-  | { readonly state: 'lost'; readonly report: Report | null; readonly failure: AccountQueryFailure | OpError | null };
+  | { readonly state: 'lost'; readonly report: Report | null; readonly failure: AccountQueryError | OpError | null };
 
 /** Why the job failed or was lost. `null`: it did neither, or the reason is unknown. */
-export function failureOf(view: JobView): AccountQueryFailure | OpError | null {
+export function failureOf(view: JobView): AccountQueryError | OpError | null {
   if (view.state === 'lost') return view.failure;
   return view.state === 'ended' && view.end.kind === 'failed' ? view.end.failure : null;
 }

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { FailureListing, FailureQuery, FailurePreview } from '#domain/failures/listing.ts';
 import type { TrackedRef, TrackedMessage } from '#domain/failures/tracked-message.ts';
@@ -52,7 +52,7 @@ export const refOf = ({ account, id }: TrackedRef): TrackedRef => ({ account, id
 export interface PreviewedFailures {
   /** By {@link trackedKey}. */
   readonly previews: ReadonlyMap<string, FailurePreview>;
-  readonly problem: AccountQueryFailure | OpError | null;
+  readonly problem: AccountQueryError | OpError | null;
 }
 
 const nothing: PreviewedFailures = { previews: new Map(), problem: null };

@@ -1,7 +1,7 @@
 import { waitFor } from '#scripts/cluster/wait.ts';
 import type { AccountQueries, AccountQueryName } from '#contract/contract.ts';
 import type { JobId, JobUpdate } from '#domain/account/client-queries.ts';
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { accountId } from '#domain/base/ids.ts';
 import type { Result } from '#lib/result.ts';
 import type { TestPage } from './test-page.ts';
@@ -9,7 +9,7 @@ import type { TestPage } from './test-page.ts';
 type Ask = <Name extends AccountQueryName>(
   name: Name,
   args: AccountQueries[Name]['args'],
-) => Promise<Result<AccountQueries[Name]['value'], AccountQueryFailure>>;
+) => Promise<Result<AccountQueries[Name]['value'], AccountQueryError>>;
 type Value = <Name extends AccountQueryName>(
   name: Name,
   args: AccountQueries[Name]['args'],

@@ -8,11 +8,11 @@ import { consumersWhere, noConsumers } from '#domain/cluster/model/stream-consum
 export const readerPrefix = '_verify_';
 
 /** Begins the names of those that deliver one failed message to a worker. */
-export const courierPrefix = '_again_';
+export const deliveryPrefix = '_again_';
 
 /** Whether it is one of Conclave's own temporary consumers. */
 export function isReader(consumer: string | null): boolean {
-  return consumer !== null && (consumer.startsWith(readerPrefix) || consumer.startsWith(courierPrefix));
+  return consumer !== null && (consumer.startsWith(readerPrefix) || consumer.startsWith(deliveryPrefix));
 }
 
 const readersIn = consumersWhere(({ name }) => isReader(name));

@@ -5,17 +5,17 @@ import type {
   ChannelPlan,
   MovedDurable,
   MovePlan,
-  MoveTrouble,
-  SwitchHindrance,
+  MoveError,
+  SwitchError,
 } from './move.ts';
 
 /** Whether the channel cannot be read, so that it may have grown unseen. */
-export function hidesChannel({ kind }: MoveTrouble): boolean {
+export function hidesChannel({ kind }: MoveError): boolean {
   return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'twoActive';
 }
 
 /** Whether trying again can help. A standby that is taking over may not list a channel yet. */
-export function isPassing(trouble: MoveTrouble): boolean {
+export function isPassing(trouble: MoveError): boolean {
   return hidesChannel(trouble) || trouble.kind === 'targetSilent' || trouble.kind === 'channelGone';
 }
 
@@ -48,11 +48,11 @@ export function hindrancesBetween(
   before: MovePlan,
   now: MovePlan,
   moved: ReadonlyMap<string, readonly MovedDurable[]> | null,
-): readonly SwitchHindrance[] {
+): readonly SwitchError[] {
   const lastSeqs = new Map(before.channels.map(({ channel, lastSeq }) => [channel, lastSeq]));
   const listed = new Set(now.channels.map(({ channel }) => channel));
   const gone = unswitched(before).filter(({ channel }) => !listed.has(channel));
-  const ofListed = unswitched(now).flatMap(({ channel, lastSeq, consumers, obstacle }): SwitchHindrance[] => {
+  const ofListed = unswitched(now).flatMap(({ channel, lastSeq, consumers, obstacle }): SwitchError[] => {
     const placed = moved?.get(channel) ?? [];
     const busy = consumers.filter(
       (durable) => durable.isOnline || (moved !== null && !placed.some((one) => isAtPosition(durable, one))),

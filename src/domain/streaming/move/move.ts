@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Outcome } from '#domain/actions/commands/command.ts';
 import type { AccountId, DomainName } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
@@ -159,7 +159,7 @@ export type MoveRefusal =
   /** A stream can begin at any sequence only from 2.10. */
   | { readonly kind: 'targetTooOld'; readonly server: string; readonly version: string }
   /** The account's streams cannot be listed, or it has no connection of its own. */
-  | { readonly kind: 'target'; readonly failure: AccountQueryFailure }
+  | { readonly kind: 'target'; readonly failure: AccountQueryError }
   | { readonly kind: 'badPrefix' }
   | { readonly kind: 'obstacles' }
   | { readonly kind: 'nothingToMove' }
@@ -181,7 +181,7 @@ export interface MoveRun {
   /** What would call a switch off, by a plan of the last seconds. `null`: none could be made. */
   readonly obstacles: readonly BlockedChannel[] | null;
   /** Why the latest switch was called off. The copy goes on. */
-  readonly hindrances: readonly SwitchHindrance[];
+  readonly hindrances: readonly SwitchError[];
   readonly report: MoveReport | null;
 }
 
@@ -206,11 +206,11 @@ export interface ChannelProgress {
   /** Sequences that are missing inside the channel. The stream skips them too. */
   readonly gaps: number;
   /** `null`: none. */
-  readonly trouble: MoveTrouble | null;
+  readonly trouble: MoveError | null;
 }
 
 /** Those that `isPassing` names are tried again for as long as they last. The others end the channel's copy. */
-export type MoveTrouble =
+export type MoveError =
   /** NATS Streaming does not respond, as during a failover. `detail`: its error, if it sent one. */
   | { readonly kind: 'sourceSilent'; readonly detail: string | null }
   | { readonly kind: 'monitorSilent' }
@@ -218,7 +218,7 @@ export type MoveTrouble =
   | { readonly kind: 'twoActive' }
   /** The stream or the account's connection does not respond, as during an election. */
   | { readonly kind: 'targetSilent' }
-  | { readonly kind: 'targetRefused'; readonly failure: AccountQueryFailure }
+  | { readonly kind: 'targetRefused'; readonly failure: AccountQueryError }
   /** Creating or updating the stream or one of its consumers did not succeed. */
   | { readonly kind: 'actionFailed'; readonly asset: string; readonly outcome: Outcome }
   | { readonly kind: 'channelGone' }
@@ -226,13 +226,13 @@ export type MoveTrouble =
   /** Reading both back gave different messages. */
   | { readonly kind: 'differs' };
 
-export type SwitchHindrance =
+export type SwitchError =
   | { readonly kind: 'stillPublishing'; readonly channel: string }
   /** The channel or its stream is no longer as it was when the switch compared them. */
   | { readonly kind: 'changed'; readonly channel: string }
   /** Its client is connected, so its position can still change. */
   | { readonly kind: 'durableOnline'; readonly channel: string; readonly consumer: string }
-  | { readonly kind: 'trouble'; readonly channel: string; readonly trouble: MoveTrouble };
+  | { readonly kind: 'trouble'; readonly channel: string; readonly trouble: MoveError };
 
 /** Read from the metadata of the streams and consumers, so it can be had again at any time. */
 export interface MoveReport {

@@ -1,8 +1,8 @@
-import type { AccountQueryFailure } from '#domain/account/queries.ts';
+import type { AccountQueryError } from '#domain/account/queries.ts';
 import { add } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
-import { courierPrefix } from '#domain/cluster/verification/readers.ts';
+import { deliveryPrefix } from '#domain/cluster/verification/readers.ts';
 import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
 import type { SentAttempt, TrackedMessage } from '#domain/failures/tracked-message.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
@@ -20,26 +20,26 @@ import type { Sender } from '#commands/interlock/interlock.ts';
 import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
 import { streamClient } from '#commands/stream-client.ts';
 
-/** If Conclave stops, a courier can tell for this long what has become of its message (ms). */
+/** If Conclave stops, a consumer can tell for this long what has become of its message (ms). */
 const lifetime: DurationMs = 3_600_000;
 
-/** What a worker has answered, or else what the courier's state tells. */
-export type CourierReport = 'processed' | 'failed' | 'unconfirmed' | 'undelivered' | 'outstanding' | 'missing';
+/** What a worker has answered, or else what the consumer's state tells. */
+export type DeliveryReport = 'processed' | 'failed' | 'unconfirmed' | 'undelivered' | 'outstanding' | 'missing';
 
-export function courierNameOf({ id }: TrackedMessage, { at }: SentAttempt): string {
-  return `${courierPrefix}${String(id)}_${Math.floor(at).toString(36)}`;
+export function consumerNameOf({ id }: TrackedMessage, { at }: SentAttempt): string {
+  return `${deliveryPrefix}${String(id)}_${Math.floor(at).toString(36)}`;
 }
 
-/** The id of the message that a courier was made for. `NaN`: it is not the name of a courier. */
+/** The id of the message that a consumer was made for. `NaN`: it is not the name of a consumer. */
 export function messageIdOf(consumer: string): number {
-  return consumer.startsWith(courierPrefix) ? parseInt(consumer.slice(courierPrefix.length), 10) : NaN;
+  return consumer.startsWith(deliveryPrefix) ? parseInt(consumer.slice(deliveryPrefix.length), 10) : NaN;
 }
 
 /**
  * A temporary consumer that delivers one stored message. It gets one pull, whose reply subject is a worker's inbox, so the
  * worker sees the message's own subject and headers, and acknowledges it as any other. Nobody pulls a second time.
  */
-export class Courier {
+export class DeliveryConsumer {
   /** What the worker was overheard to answer. */
   answer: 'processed' | 'failed' | null = null;
   /** When the worker was last known to have the message. */
@@ -56,13 +56,13 @@ export class Courier {
     readonly message: TrackedMessage,
     readonly attempt: SentAttempt,
   ) {
-    this.#name = courierNameOf(message, attempt);
+    this.#name = consumerNameOf(message, attempt);
     this.#place = streamPlace(attempt.via);
     this.#consumer = temporaryConsumer(deps, this.#place, this.#name);
     this.activeAt = attempt.at;
   }
 
-  /** Without the permission to overhear, or after a lost connection, {@link Courier.report} still tells. */
+  /** Without the permission to overhear, or after a lost connection, {@link DeliveryConsumer.report} still tells. */
   listen(transport: Transport, onAnswer: () => void): void {
     const message = ({ body }: { readonly body: Uint8Array }) => {
       const verb = new TextDecoder().decode(body.subarray(0, 4));
@@ -101,7 +101,7 @@ export class Courier {
   }
 
   /** Returns why the pull was not sent, or `null`. */
-  deliver(sender: Sender, transport: Transport, inbox: Subject): AccountQueryFailure | null {
+  deliver(sender: Sender, transport: Transport, inbox: Subject): AccountQueryError | null {
     const to = this.#consumer.pullSubject();
     const link = nativeOf(transport);
     if (!to.ok || !link.ok) return { kind: 'notLive' };
@@ -113,7 +113,7 @@ export class Courier {
     return error && failureOf(error);
   }
 
-  async report(): Queried<CourierReport> {
+  async report(): Queried<DeliveryReport> {
     const info = await streamClient(this.deps, this.#place).peekConsumer(this.#name, consumerInfoReply);
     if (!info.ok) return info;
     if (info.value === null) return ok('missing');
