@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { closedSettings, withEdits } from './settings.ts';
+import { closedSettings, withEdits, without } from './settings.ts';
 
 const old = {
   name: 'ORDERS',
@@ -23,7 +23,7 @@ it('closing a stream is no edit, whatever the servers add', () => {
 });
 
 it('passes on what was changed or removed on the closed stream, but nothing that would block the copy', () => {
-  const { description: _, ...rest } = closed;
+  const rest = without(closed, ['description']);
   const metadata = { ...(closed['metadata'] as object), team: 'b' };
   expect(withEdits(wanted, old, { ...rest, max_msgs: 99, metadata, sealed: true })).toEqual({
     ...wanted,
