@@ -6,9 +6,15 @@ await ensureDependencies();
 process.env['CONCLAVE_SUITE'] = 'verify';
 
 const runners = [
-  { start: vitest, config: 'vitest.verify.config.ts', ...(await import('../vitest.verify.config.ts')) },
+  {
+    start: vitest,
+    files: /^(src|scripts)\//,
+    config: 'vitest.verify.config.ts',
+    ...(await import('../vitest.verify.config.ts')),
+  },
   {
     start: playwright,
+    files: /^e2e\//,
     config: 'e2e/checks/playwright.config.ts',
     ...(await import('#e2e/checks/playwright.config.ts')),
   },
@@ -27,9 +33,12 @@ const results: Record<string, { passed: boolean; minutes: number }> = {};
 for (const name of wanted === undefined ? names : [wanted]) {
   const startedAt = Date.now();
   let passed = true;
-  for (const { start, config, projects } of runners) {
+  const having = runners.filter(({ projects }) => projects.some((project) => nameOf(project) === name));
+  // A runner fails if it is given only the other's file.
+  const named = having.filter(({ files }) => options.some((option) => files.test(option)));
+  for (const { start, config, projects } of named.length > 0 ? named : having) {
     const chosen = projects.filter((project) => nameOf(project) === name).map((project) => `--project=${project.name}`);
-    if (chosen.length > 0 && !start(...options, `--config=${config}`, ...chosen)) passed = false;
+    if (!start(...options, `--config=${config}`, ...chosen)) passed = false;
   }
   results[name] = { passed, minutes: Math.round((Date.now() - startedAt) / 6000) / 10 };
   if (!passed) process.exitCode = 1;
