@@ -150,7 +150,7 @@ describe('changing the placement of an R1 stream', () => {
       return planCommand(modelOf(single.poll(0), 200), update, { ...context, preflight: held }).permit;
     };
     expect(permitOf('2.10.8')).toEqual(refused('onlyCopyAtRisk'));
-    expect(permitOf('2.10.9')).toEqual({ kind: 'allowed' });
+    expect(permitOf('2.10.9')).toEqual(refused('backupNeedsConnection'));
   });
 });
 

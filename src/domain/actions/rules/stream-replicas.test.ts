@@ -112,7 +112,8 @@ describe('moving a replica', () => {
   it('is permitted for an R1 stream, which keeps its data, unless a later crash would lose it', () => {
     const single = (version: string) =>
       five.changeServer('n5', { version }).withStream('S', ['n3'], { config: true }).poll(0);
-    expect(plan(single('2.10.9'), move('n3')).permit).toEqual({ kind: 'allowed' });
+    expect(plan(single('2.15.3'), move('n3')).permit).toEqual({ kind: 'allowed' });
+    expect(plan(single('2.10.9'), move('n3')).permit).toEqual(refused('backupNeedsConnection'));
     expect(plan(single('2.10.8'), move('n3')).permit).toEqual(refused('onlyCopyAtRisk'));
     expect(plan(five.changeServer('n5', { version: '2.9.10' }).poll(0), move('n1')).permit).toEqual({
       kind: 'allowed',
