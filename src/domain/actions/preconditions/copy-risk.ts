@@ -7,8 +7,8 @@
  * becomes R5. It does not hold when an R1 or R2 stream moves, or when R1 becomes R3.
  *
  * A replica of an interest stream deletes what none of its own consumers needs, and the consumers change peers apart from
- * their stream. On every version, they can leave a replica that is still being copied from. From 2.15 on, they can also
- * come to a new replica too late, and a leader that is leaving stays the source of the copy although a quorum remains.
+ * their stream. On every version, they can leave a replica that is still being copied from, and a leader that is leaving
+ * stays the source of the copy although a quorum remains. From 2.15 on, they can also come to a new replica too late.
  * With a crash, scaling such a stream from two replicas to one has that fault too.
  */
 import { approximate } from '#domain/base/count.ts';
@@ -114,7 +114,7 @@ export class CopyRisks {
     const access = this.#access.get(account);
     const isEditable = access === 'prefix' || access === 'connection';
     if (config?.retention !== 'interest' || change.changesMore || !isEditable) return false;
-    // With a quorum in place, the fault of 2.15 needs a crash or an election as well. The detour is taken all the same.
+    // With a quorum in place, a follower's move needs a crash or an election as well. The detour is taken all the same.
     const takesLeader = change.kind === 'move';
     const judged = change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader };
     const risk = this.ofOneRequest(stream, judged);
@@ -132,7 +132,7 @@ export class CopyRisks {
     const isInterest = config?.retention === 'interest' || switchesInterest;
     const hasNewerFault = isInterest && this.#anyHas(domain, 'interestCopy');
     if (hasNewerFault && kind === 'scale' && size === 1 && replicas.length === 2) return 'needsBackup';
-    if (kept >= quorumOf(size)) return hasNewerFault && takesLeader ? 'interestAtRisk' : null;
+    if (kept >= quorumOf(size)) return isInterest && takesLeader ? 'interestAtRisk' : null;
     if (hasNewerFault || (isInterest && kind === 'move')) return 'interestAtRisk';
     if (kind === 'scale')
       return this.#anyHas(domain, kept === 1 ? 'crashDuringCopy' : 'emptyVotes') ? 'needsBackup' : null;

@@ -74,7 +74,7 @@ describe('moving a replica', () => {
     ['2.15.3', 'limits', 1, 'safe'],
     ['2.15.3', 'workqueue', 1, 'safe'],
     ['2.14.10', 'limits', 2, 'safe'],
-    ['2.14.10', 'interest', 3, 'safe'],
+    ['2.14.10', 'interest', 3, 'refused: interestAtRisk'],
     ['2.14.10', 'interest', 2, 'refused: interestAtRisk'],
     ['2.9.10', 'interest', 1, 'refused: interestAtRisk'],
     ['2.12.15', 'limits', 1, 'needsBackup'],

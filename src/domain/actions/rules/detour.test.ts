@@ -74,8 +74,8 @@ it('a plan with a detour gives no command to run by hand, and the servers may no
 
 it('a plan that copies an interest stream without a detour says that the new replica can miss messages', () => {
   const names = (config: Partial<ReportedStreamConfig>) =>
-    planOf(cluster('2.14.10', config, ['n1', 'n2', 'n3'])).mayThinReplica;
-  expect([names(interest), names({})]).toEqual([['newReplica'], undefined]);
+    planOf(cluster('2.14.10', config, ['n1', 'n2', 'n3']), { ...move, from: serverName('n2') }).mayThinReplica;
+  expect([names({ ...interest, sealed: true }), names({})]).toEqual([['newReplica'], undefined]);
 });
 
 it.each([
@@ -98,12 +98,17 @@ it.each([
   expect(way(cluster(version, interest, ['n1', 'n2']))).toBe(expected);
 });
 
-it('on 2.15, a replica of an R3 interest stream moves by a detour, and only a follower can do without', () => {
-  const ways = (config: Partial<ReportedStreamConfig>) =>
-    ['n1', 'n2'].map((from) => way(cluster('2.15.3', config, ['n1', 'n2', 'n3']), { ...move, from: serverName(from) }));
-  expect(ways(interest)).toEqual(['detour', 'detour']);
-  expect(ways({ ...interest, sealed: true })).toEqual(['refused: interestAtRisk', 'direct']);
-});
+it.each(['2.15.3', '2.12.15'])(
+  'on %s, a replica of an R3 interest stream moves by a detour, and only a follower can do without',
+  (version) => {
+    const ways = (config: Partial<ReportedStreamConfig>) =>
+      ['n1', 'n2'].map((from) =>
+        way(cluster(version, config, ['n1', 'n2', 'n3']), { ...move, from: serverName(from) }),
+      );
+    expect(ways(interest)).toEqual(['detour', 'detour']);
+    expect(ways({ ...interest, sealed: true })).toEqual(['refused: interestAtRisk', 'direct']);
+  },
+);
 
 it('a replicated stream needs room for the removed messages that a new replica replays', () => {
   const wayWith = (config: Partial<ReportedStreamConfig>, removed: number, on = ['n1', 'n2']) =>
