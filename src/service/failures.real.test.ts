@@ -188,12 +188,11 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
     body: `|+ACK|${'x'.repeat(1e6)}`,
     headers: [],
     id: null,
-    from: 1,
     count: 9,
     every: 60_000,
   };
   for (let n = 0; n < 10; n += 1)
-    await tess.value('accountQuery', { name: 'startJob', args: { kind: 'publishMany', args: series } });
+    await tess.value('accountQuery', { name: 'startJob', args: { kind: 'publishMany', args: { ...series, from: n } } });
   const ownRefs = await refsOf('APP');
   await expect
     .poll(() => tess.value('previewFailures', ownRefs))

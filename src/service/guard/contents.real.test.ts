@@ -51,11 +51,12 @@ it('keeps large contents within their limits, and off the monitoring connection'
     body: 'x'.repeat(1e6),
     headers: [],
     id: null,
-    from: 1,
     count: 9,
     every: 60_000,
   };
-  const start = () => ask('startJob', { kind: 'publishMany', args });
+  let from = 0;
+  // The same series again would be a second press of its button.
+  const start = () => ask('startJob', { kind: 'publishMany', args: { ...args, from: ++from } });
   const jobs = [];
   for (let n = 0; n < 10; n += 1) jobs.push(valueOf(await start()));
   expect(await start()).toMatchObject({ error: { kind: 'overBudget', of: 'account' } });
