@@ -96,6 +96,9 @@ export async function startLab(line: Line, wanted: ByLabel<Partial<ClusterOption
     get page() {
       return running.page;
     },
+    get call() {
+      return running.call;
+    },
     readyPlan,
     confirm,
     async start(choices: HandoverChoices) {
