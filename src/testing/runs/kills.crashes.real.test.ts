@@ -91,7 +91,8 @@ async function finishRuns(scene: Scene, isOwn: (run: Run) => boolean, { resume }
       else if (run.task.kind !== 'peerChange' || run.state === 'stopped')
         await lab.call('controlRun', { id: run.id, kind: run.task.kind, control: 'cancel' });
     }
-    return expect(open).toEqual([]) ?? true;
+    expect(open).toEqual([]);
+    return true;
   };
   await waitFor(isFinished, { what: 'the end of all runs', timeoutMs: 90_000, intervalMs: 500 });
 }
@@ -113,6 +114,8 @@ it.for(cases)('$kind goes on or is taken back, wherever it is killed', { timeout
     await expect
       .poll(() => read(scene.name + successor), { timeout: 60_000, message: `after request ${requests}` })
       .toBeOneOf(isKilled && !one.resume ? [before, planned] : [planned]);
-    if (!isKilled) return expect(requests).toBeGreaterThan(1);
+    if (isKilled) continue;
+    expect(requests).toBeGreaterThan(1);
+    return;
   }
 });
