@@ -77,7 +77,7 @@ export function streamChangeOf(wish: Wish): Settings {
   return wish.kind === 'streamUpdate' || isHandover(wish) ? wish.change : {};
 }
 
-export const intruderActs = ['write', 'purge', 'edit', 'moveLeader', 'recreate'] as const;
+export const intruderActs = ['write', 'purge', 'edit', 'moveLeader', 'recreate', 'startRun'] as const;
 
 export interface Intrusion {
   readonly act: (typeof intruderActs)[number];

@@ -99,7 +99,7 @@ export interface Evidence {
   readonly times: { readonly planned: number; readonly ended: number; readonly read: number };
   readonly kill: Kill | null;
   /** Set if the case's intrusion has taken place. `removed`: the messages that the plan had seen and that it took. */
-  readonly intruded?: { readonly removed: number };
+  readonly intruded?: { readonly removed: number; readonly hasConverted?: true };
 }
 
 export interface FoundLoss {

@@ -1,27 +1,31 @@
 /** Another person, who does one ordinary thing to a case's stream after its plan was made. */
+import { isAtLeast } from '#scripts/cluster/version.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
-import { isHandover, topics, type Intrusion, type Settings } from './case.ts';
+import { isHandover, keysOf, topics, type Intrusion, type Settings } from './case.ts';
+import { planHandover } from './handovers.ts';
 import type { Oracle } from './oracle.ts';
 import { readAtRest, stage, type Staged } from './stage.ts';
-import { streamNotFound, type PlanWorld } from './world.ts';
+import { streamNotFound, type OpenConclave, type PlanWorld } from './world.ts';
 
 const purgedBelow = 12;
 const edit = { max_msg_size: 500_000 };
 
 export class Intruder {
   #requests = 0;
+  #ownRun: Promise<unknown> | undefined;
 
   /** `staged` is kept as the intruder leaves it, so that the judge asks only what Conclave has done to that. */
   constructor(
     private readonly world: PlanWorld,
     private readonly oracle: Oracle,
+    private readonly conclave: OpenConclave,
     public staged: Staged,
   ) {}
 
   async beforeConfirmation(): Promise<void> {
     const { case: one, before } = this.staged;
     if (one.intrusion?.afterRequests !== 0 || !(await this.#act(one.intrusion))) return;
-    const now = await readAtRest(this.oracle, this.staged.case);
+    const now = this.#ownRun ? before : await readAtRest(this.oracle, this.staged.case);
     const removed = before.ids.filter((id) => !now.ids.includes(id)).length;
     // A deletion is confirmed for the stream, with whatever arrives later.
     const { length } = one.wish.kind === 'streamDelete' ? one.messages : this.staged.application.ledger.published;
@@ -35,6 +39,12 @@ export class Intruder {
     const { length } = this.staged.before.ids;
     if (await this.#act(intrusion))
       this.staged = { ...this.staged, intruded: { removed: length - this.staged.before.ids.length } };
+  }
+
+  /** Waits for a run that it has started. */
+  async finish(): Promise<Staged> {
+    await this.#ownRun;
+    return this.staged;
   }
 
   /** Resolves with whether the servers did it: a run may have closed or deleted the stream. */
@@ -73,6 +83,37 @@ export class Intruder {
         this.staged = await stage(world, this.oracle, one);
         return true;
       }
+      case 'startRun':
+        return (await this.#convert()) || this.#verify();
     }
+  }
+
+  /** To the other storage. A conversion has its stream to itself, and waits for the outstanding acknowledgements. */
+  async #convert(): Promise<boolean> {
+    const { world, conclave } = this;
+    const { case: one } = this.staged;
+    const isBefore = one.intrusion?.afterRequests === 0;
+    if (!isBefore || one.retention !== 'limits' || !isAtLeast(world.cluster.version, 2, 12)) return false;
+    const storage = one.storage === 'file' ? 'memory' : 'file';
+    const change = { storage, retention: one.retention, num_replicas: one.members.length } as const;
+    const { plan, run } = await planHandover(world, conclave, one, { kind: 'streamConvert', change, isRenamed: false });
+    if (plan.permit.kind === 'refused') return false;
+    const handovers = conclave.page.watch('handovers');
+    this.#ownRun = run().then(({ outcome }) => {
+      if (outcome.kind !== 'verified') return;
+      const intruded = { removed: 0, hasConverted: true } as const;
+      this.staged = { ...this.staged, case: { ...one, storage }, intruded };
+    });
+    const isStarted = () => handovers.rows().some(({ stream }) => stream === keysOf(one.name).stream);
+    await Promise.race([this.#ownRun, waitFor(isStarted, { what: `the conversion of ${one.name}` })]);
+    handovers.end();
+    return true;
+  }
+
+  async #verify(): Promise<boolean> {
+    await this.conclave.client();
+    const streams = [keysOf(this.staged.case.name).stream];
+    const started = await this.conclave.page.call('verifyReplicas', { streams, movesLeaders: true, resumes: null });
+    return started.ok && started.value.ok;
   }
 }

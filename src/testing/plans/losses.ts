@@ -69,7 +69,8 @@ function lostPositions(
   // A consumer that starts again at its ack floor has to keep only what lies below it, and what it could get again.
   const holdsFloor = (one: SentMessage) => isOwn(one) && (!isAcked(one) || deliveries?.get(one.id)?.isLate);
   const floor = ledger.published.find(holdsFloor)?.id ?? Infinity;
-  const isKept = ({ id }: SentMessage) => !(isSent && plan.redelivers) || (id < floor && after.ids.includes(id));
+  const redelivers = (isSent && plan.redelivers) || evidence.intruded?.hasConverted;
+  const isKept = ({ id }: SentMessage) => !redelivers || (id < floor && after.ids.includes(id));
   const acked = ledger.published.filter((one) => isAcked(one) && isKept(one));
   const ackedEarly = acked.filter(({ id }) => deliveries?.get(id)?.isTraffic === false);
   // A follower's ack floor can stay behind, so a position is what was delivered and how much of that is outstanding.

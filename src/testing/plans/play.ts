@@ -41,12 +41,12 @@ async function play(
   const oracle = new Oracle(world);
   const faults = new Faults(world, round);
   const staged = await Promise.all(round.cases.map((one) => stage(world, oracle, one)));
-  const intruders = staged.map((one) => new Intruder(world, oracle, one));
   await faults.afterSetUp();
   const conclave = await openConclave(world, commands, {
     before: (subject) => faults.beforeChange(subject),
     after: (subject) => Promise.all(intruders.map((one) => one.afterRequest(subject))),
   });
+  const intruders: readonly Intruder[] = staged.map((one) => new Intruder(world, oracle, conclave, one));
   const streams = conclave.page.watch('streams');
   const isSeen = ({ name }: PlanCase) => streams.rows().some((row) => row.name === name && row.config !== null);
   await streams.until(() => round.cases.every(isSeen), 'the streams of the round', 60_000);
@@ -69,7 +69,7 @@ async function play(
         const idsAfterPlan = read.failure === undefined ? read.ids : intruder.staged.before.ids;
         working.push(intruder.staged.application.runTraffic(traffic.signal));
         const { outcome = null, home = name, alsoNamed } = made.permit.kind === 'allowed' ? await run() : {};
-        const { application, ...known } = intruder.staged;
+        const { application, ...known } = await intruder.finish();
         const { ledger } = application;
         const shown = alsoNamed ? { ...made, losesPositions: [...(made.losesPositions ?? []), ...alsoNamed] } : made;
         const ending = { outcome, home: isReplaced(known) ? name : home, planned, ended: Date.now() };

@@ -2,7 +2,7 @@
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { Random } from '#testing/asset-config/random.ts';
 import { deck, firstCards, outageCards, peerCards, plain, removingCards, restoreCards, type Card } from './cards.ts';
-import { intruderActs, shuffled, type Needs, type PlanCase, type PlainKind } from './case.ts';
+import { intruderActs, shuffled, type Intrusion, type Needs, type PlanCase, type PlainKind } from './case.ts';
 import { handoverCards } from './handover-cards.ts';
 
 /**
@@ -111,7 +111,10 @@ export function dealRounds(seed: number, line: string, count: number) {
 }
 
 /** Of the seed 1: conversions whose stream is edited while it is closed. */
-const hasFailed = ['I0060', 'I0061'];
+const hasFailed: Readonly<Record<string, Intrusion>> = {
+  I0060: { act: 'edit', afterRequests: 6 },
+  I0061: { act: 'edit', afterRequests: 7 },
+};
 
 /** The same cases each time, with neither faults nor traffic, so that nothing depends on luck. */
 export function dealSample(line: string) {
@@ -122,9 +125,11 @@ export function dealSample(line: string) {
   };
   const [restores, servers, evacuation] = [still(restoreCards), still(ofServers), still(evacuated, true)];
   const [streams, handovers] = [still([...firstCards, ...removingCards]), still(handoverCards.sample)];
-  const failed = dealIntrusions(1, line, 1).flatMap(({ cases }) =>
-    cases.filter(({ name }) => hasFailed.includes(name)),
-  );
+  const dealt = dealIntrusions(1, line, 1).flatMap(({ cases }) => cases);
+  const failed = Object.entries(hasFailed).map(([name, intrusion]) => ({
+    ...dealt.find((one) => one.name === name)!,
+    intrusion,
+  }));
   return {
     restores,
     servers,
