@@ -7,6 +7,10 @@ import type { Oracle } from './oracle.ts';
 import { readAtRest, stage, type Staged } from './stage.ts';
 import { streamNotFound, type OpenConclave, type PlanWorld } from './world.ts';
 
+interface Info {
+  readonly config: Settings;
+}
+
 const purgedBelow = 12;
 const edit = { max_msg_size: 500_000 };
 
@@ -48,7 +52,7 @@ export class Intruder {
   }
 
   /** Resolves with whether the servers did it: a run may have closed or deleted the stream. */
-  async #act({ act }: Intrusion): Promise<boolean> {
+  async #act({ act, afterRequests }: Intrusion): Promise<boolean> {
     const { world, staged } = this;
     const { case: one, application, before } = staged;
     const ask = <Reply>(what: string, body?: object) =>
@@ -61,13 +65,21 @@ export class Intruder {
       }
       case 'purge': {
         if ((await ask('PURGE', { seq: purgedBelow })) === null) return false;
-        const ids = before.ids.filter((id) => (application.ledger.published[id]!.seq ?? 0) >= purgedBelow);
+        const { published } = application.ledger;
+        const ids = before.ids.filter((id) => (published[id]!.seq ?? 0) >= purgedBelow);
         this.staged = { ...staged, before: { ...before, ids } };
+        // A copy may still have them, but nobody is owed them.
+        if (afterRequests > 0)
+          for (const id of before.ids.filter((old) => !ids.includes(old)))
+            published[id] = { ...published[id]!, seq: null };
         return true;
       }
       case 'edit': {
-        const info = await ask<{ config: Settings }>('INFO');
-        if (info === null || (await ask('UPDATE', { ...info.config, ...edit })) === null) return false;
+        const info = await ask<Info>('INFO');
+        if (info === null) return false;
+        // While the peers change, the servers may carry out an update without responding.
+        const edited = (await ask<Info>('UPDATE', { ...info.config, ...edit })) ?? (await ask<Info>('INFO'));
+        if (edited?.config?.['max_msg_size'] !== edit.max_msg_size) return false;
         // Another stream that takes over is not the one that was edited.
         const isLeft = isHandover(one.wish) && (one.wish.kind !== 'streamConvert' || one.wish.isRenamed);
         if (!isLeft) this.staged = { ...staged, case: { ...one, settings: { ...one.settings, ...edit } } };
