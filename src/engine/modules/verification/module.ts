@@ -104,6 +104,7 @@ export class VerificationModule implements EngineModule {
     let done = 0;
     const runner = runs.runnerFor({
       step: async (signal) => {
+        await runs.save();
         const stream = streams[done];
         if (stream) await this.verify(stream, { ...asker, movesLeaders, signal, rate: defaultReadRate });
         if (stream && !signal.aborted) done += 1;
