@@ -145,7 +145,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     const stored = await readAll(client, name);
     expect(stored).toHaveLength(5);
     await lab.startAgain();
-    expect(await lab.rest(id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 1 } });
+    expect(await lab.rest(id)).toMatchObject({ state: 'stopped', trouble: { kind: 'streamGone' } });
     await lab.control(id, 'abandon');
     expect(await readAll(client, name)).toEqual(stored);
     expect((await readAll(client, `${name}_CONVERTING`)).length).toBeGreaterThan(290);
