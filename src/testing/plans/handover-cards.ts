@@ -28,11 +28,14 @@ const failOver: Card = (random, name) => ({
   wish: { kind: 'streamFailOver', change: randomSettings(random, ['limits']) },
 });
 
-/** The mirror lacks the first messages, which are deleted with the old origin. */
-const comeBack: Card = (random, name) => ({
-  ...randomScene(random, name, { retentions: ['limits'] }),
-  wish: { kind: 'originComeBack', change: randomSettings(random, ['limits']), mirroredFrom: random.integer(1, 10) },
-});
+/** The mirror lacks the first messages, which are deleted with the old origin. No consumer may need them, or the failover is refused. */
+const comeBack: Card = (random, name) => {
+  const scene = randomScene(random, name, { retentions: ['limits'] });
+  const change = randomSettings(random, ['limits']);
+  const floors = scene.readers.map(({ fates }) => [...fates, null].findIndex((fate) => fate !== 'acked'));
+  const mirroredFrom = Math.min(random.integer(1, 10), ...floors.map((floor) => floor + 1));
+  return { ...scene, wish: { kind: 'originComeBack', change, mirroredFrom } };
+};
 
 /** A return needs a failover first, so a crash would come at the wrong one of the two. */
 export const handoverCards = {

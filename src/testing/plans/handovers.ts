@@ -32,7 +32,8 @@ export async function planHandover(
   const failover = await plan(conclave, { kind: 'failOver', stream: successor, subjects: [] });
   if (wish.kind === 'streamFailOver') return failover;
   const { outcome } = await failover.run();
-  if (outcome.kind !== 'verified') throw new Error(`no failover of ${one.name}: ${JSON.stringify(outcome)}`);
+  if (outcome.kind !== 'verified')
+    throw new Error(`no failover of ${one.name}: ${JSON.stringify([failover.plan.permit, outcome])}`);
   const back = await plan(conclave, { kind: 'comeBack', stream: successor, until: 'mirror' });
   return { ...back, plan: { ...failover.plan, ...back.plan } };
 }
