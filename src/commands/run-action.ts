@@ -41,8 +41,8 @@ export async function runAction(
     if (!confirmed.backsUp || !('stream' in command)) return run(deps);
     const taken = await backUpFirst(deps, command.stream, service);
     if (taken === null) return { kind: 'aborted', reason: 'backupFailed' };
-    // Only the comparison tells whether the backup is needed, so this waits for a long copy too.
-    const outcome = await deps.peerChanges.finish(deps, command, await run(deps), isCalledOff);
+    const outcome = await run(deps);
+    // Also if it is still running: after a crash, a copy may never end.
     if (outcome.kind === 'notVerified') backup = taken.file;
     else await taken.discard();
     return outcome;
