@@ -28,7 +28,8 @@ export default defineConfig({
   timeout: 240_000,
   // Allows for a busy machine. Assertions with a time limit set their own timeout.
   expect: { timeout: 15_000 },
-  reporter: [['list']],
+  // Short, so that a failure of the checks before these is still in view.
+  reporter: [['dot']],
   use: {
     browserName: 'chromium',
     // Steps, console and errors. Snapshots of the DOM would cost 40 % more CPU time: `--trace=on` adds them.
