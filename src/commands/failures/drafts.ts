@@ -32,7 +32,7 @@ export interface DraftItem {
   readonly size: number;
 }
 
-export type ReplayedMessage = RoutedMessage & { readonly stream: StreamKey; readonly consumer: null };
+export type ReplayedMessage = RoutedMessage & Pick<TrackedMessage, 'stream' | 'time'> & { readonly consumer: null };
 
 export type DraftState =
   | Exclude<ResendPlanning, { readonly kind: 'ready' }>
@@ -124,7 +124,7 @@ export function replayDraft({ deps, asker, index }: DraftReading, source: Replay
 
   const take = (sequence: Count, found: StoredMessage | null) => {
     const subject = found === null ? undefined : targetSubject(found, target);
-    const message = { stream, sequence, consumer: null, isRemoved: false, kept: null };
+    const message = { stream, sequence, time: found?.time ?? null, consumer: null, isRemoved: false, kept: null };
     items.push({ message, subject, size: found === null ? 0 : sizeOf(found) });
     const isUnchosen = only === null && from !== to && target.kind === 'original';
     if (isUnchosen && found !== null && isKeptMessage(found)) trouble ??= { kind: 'keptRange' };

@@ -31,8 +31,9 @@ export async function readTracked(deps: PipelineDeps, ledger: FailureLedger, mes
   if (message.isRemoved) return ok(null);
   const original = await readAt(deps, stream, sequence);
   if (!original.ok) return original;
-  // A message that was stored after the failure is another one with the same sequence.
-  if (original.value !== null && original.value.time <= (time ?? Infinity) + maxClockSkew) return original;
+  // A message that was stored later is another one with the same sequence.
+  const latest = (time ?? Infinity) + (message.consumer === null ? 0 : maxClockSkew);
+  if (original.value !== null && original.value.time <= latest) return original;
   // A copy may have failed meanwhile, and have taken the original's place.
   if (message.sequence === sequence) ledger.change(message, { isRemoved: true });
   return ok(null);

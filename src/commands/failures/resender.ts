@@ -183,7 +183,7 @@ function enqueue(
   now: LocalMs,
   task: ResendTask,
 ): TrackedMessage {
-  const message = 'id' in drafted ? drafted : ledger.addReplayed(drafted.stream, drafted.sequence, now);
+  const message = 'id' in drafted ? drafted : ledger.addReplayed(drafted.stream, drafted.sequence, now, drafted.time);
   const { attempt } = message;
   const goesOn =
     isSent(attempt) && (attempt.outcome === 'inDoubt' || (isDueForRemoval(message) && attempt.run === run));

@@ -1,6 +1,6 @@
 import type { Count } from '#domain/base/count.ts';
 import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '#domain/base/ids.ts';
-import type { LocalMs } from '#domain/base/time.ts';
+import type { LocalMs, ServerMs } from '#domain/base/time.ts';
 import { isRemoval } from '#domain/cluster/diagnosis/work/advisories.ts';
 import { isSettled } from '#domain/cluster/model/failure-state.ts';
 import { surplusConsumersOf, surplusOf } from './retention.ts';
@@ -103,8 +103,8 @@ export class FailureLedger {
     }
   }
 
-  addReplayed(stream: StreamKey, sequence: Count, at: LocalMs): TrackedMessage {
-    const noFailure = { consumer: null, event: null, deliveries: null, why: null, time: null };
+  addReplayed(stream: StreamKey, sequence: Count, at: LocalMs, time: ServerMs | null): TrackedMessage {
+    const noFailure = { consumer: null, event: null, deliveries: null, why: null, time };
     return this.#add({ ...untouched, ...noFailure, account: streamPlace(stream).account, stream, sequence, at });
   }
 

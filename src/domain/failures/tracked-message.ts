@@ -14,7 +14,7 @@ export interface FailureReport {
   /** The text of the client or the server that terminated it. */
   readonly why: string | null;
   readonly at: LocalMs;
-  /** By the server's clock. A message that was stored later is another one with the same sequence. */
+  /** By the server's clock; in a replay, that of the message itself. A message that was stored later is another one with the same sequence. */
   readonly time: ServerMs | null;
 }
 

@@ -31,7 +31,7 @@ it('gives back each message as it last was, and only adds to the file, also afte
   const attempt = { run: 'r', outcome: 'stored', way: 'publish', via: sent!.stream, at: localMs(9), after: 0 } as const;
   ledger.change(sent!, { kept: 1, earlier: [0], attempt: { ...attempt, copy: 2n ** 60n, removes: null } });
   ledger.drop(dropped!);
-  ledger.change(ledger.addReplayed(sent!.stream, 8, localMs(9)), { attempt: { run: 'r', outcome: 'queued' } });
+  ledger.change(ledger.addReplayed(sent!.stream, 8, localMs(9), null), { attempt: { run: 'r', outcome: 'queued' } });
   await save();
   const last = await open(folder);
   expect([last.ledger.all, last.warnings, lines()]).toEqual([ledger.all, [], 7]);
