@@ -12,6 +12,7 @@ import {
 } from '#domain/account/consume.ts';
 import { consumerPlace, streamPlace } from '#domain/base/ids.ts';
 import { serverMs, type DurationMs } from '#domain/base/time.ts';
+import { onlyMessage, reusesSequences } from '#domain/cluster/model/identity.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { failureOf } from '#collect/jetstream/errors.ts';
 import { err, ok } from '#lib/result.ts';
@@ -19,7 +20,7 @@ import { subjectOf, type PulledMessage, type PullEnd } from '#transport/account-
 import type { Subject } from '#transport/subject.ts';
 import type { Transport } from '#transport/transport.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { admit, nothingToCheck, type Sender } from '#commands/interlock/interlock.ts';
+import { admit, admitTo, nothingToCheck, type Sender } from '#commands/interlock/interlock.ts';
 import { clientFailure, ownConnection } from './own-connection.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 
@@ -113,10 +114,15 @@ export async function settle(deps: PipelineDeps, args: AckArgs): Queried<null> {
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;
   const to = isAckSubjectOf(args.consumer, args.reply) ? subjectOf(args.reply) : null;
-  if (to === null) return err({ kind: 'unsendable' });
+  const delivery = parseAckSubject(args.reply);
+  if (to === null || delivery === null) return err({ kind: 'unsendable' });
   const body = new TextEncoder().encode(ackBody(args.verdict));
   // It ends a fetch, which a run that has begun since must not turn into a second delivery.
-  const admitted = await admit(deps, [], nothingToCheck);
+  const admitted = await admitTo({ ...deps, runOn: undefined }, { stream }, ({ stored }) => {
+    // In a stream that was created again, the same subject acknowledges another message.
+    const isOther = reusesSequences(onlyMessage(delivery.sequence, delivery.at), stored);
+    return isOther ? Promise.resolve(err({ kind: 'notSent', reason: 'streamReplaced' })) : nothingToCheck();
+  });
   if (!admitted.ok) return admitted;
   const answer = await admitted.value.sender.sendOnce(
     transport.value,
