@@ -79,10 +79,12 @@ describe('an action without the required audit stream', () => {
   it('is neither explained to a tenant nor sent for one', async () => {
     const { commands, model } = await session();
     const tenant = { account: accountId('APP'), model };
-    const plan = await commands.plan(command, tenant);
+    const plan = await commands.plan(command, { tenant });
     expect(plan.auditOutage).toBeUndefined();
     const { signal } = new AbortController();
-    expect(await commands.run({ ...plan, emergency: true }, signal, 'tenant', tenant)).toMatchObject(notTaken);
+    expect(await commands.run({ ...plan, emergency: true }, signal, { person: 'tenant', tenant })).toMatchObject(
+      notTaken,
+    );
   });
 });
 

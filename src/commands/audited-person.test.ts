@@ -18,7 +18,7 @@ async function session(target: AuditTarget | null = null) {
     for (let step = 0; step < 4000 && !isDone(); step += 1) await one.clock.advance(50);
     expect(isDone()).toBe(true);
   };
-  const runAs = (person: string, plan: Plan) => one.commands.run(plan, new AbortController().signal, person);
+  const runAs = (person: string, plan: Plan) => one.commands.run(plan, new AbortController().signal, { person });
   return { ...one, kept, until, runAs, ended: () => kept.filter(({ end }) => end !== null) };
 }
 

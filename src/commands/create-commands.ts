@@ -5,6 +5,7 @@ import type { AccountQueryRequest } from '#contract/contract.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type {
   ActingTenant,
+  Asker,
   Command,
   CommandPort,
   ConfirmedPlan,
@@ -20,9 +21,10 @@ import { AuditCatchUp } from './audit-catch-up.ts';
 import { asConfirmed, withAuditOutage } from './audit-emergency.ts';
 import { runOperation, type OperationCall } from './audit/run-operation.ts';
 import type { CommandDeps, FailureHost } from './deps.ts';
-import { EvacuationDriver } from './evacuation-driver.ts';
+import { Evacuations } from './evacuations.ts';
 import { FailureDesk } from './failures/failure-desk.ts';
 import { actingFor } from './interlock/audited.ts';
+import { asStepOf } from './interlock/interlock.ts';
 import { once } from './interlock/once.ts';
 import { PeerChanges, type RunDeps } from './peer-change/peer-changes.ts';
 import { planNow, planUnattended, rereadScopeOf } from './plan.ts';
@@ -41,30 +43,31 @@ export function createCommands(given: CommandDeps) {
   const whole: RunDeps = { ...given, senders, peerChanges };
   const pipelineOf = tenantPipelines(whole);
   const catchUp = new AuditCatchUp(whole);
-  const pipelineFor = ({ service }: QueryingPage) => actingFor(pipelineOf(service?.tenant), service?.person);
+  const depsOf = ({ tenant, person, run }: Asker = {}) => asStepOf(actingFor(pipelineOf(tenant), person), run);
+  const pipelineFor = ({ service }: QueryingPage) => depsOf(service ?? {});
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
   const actions = {
-    plan: async (command: Command, tenant?: ActingTenant) => {
-      const deps = pipelineOf(tenant);
+    plan: async (command: Command, asker?: Asker) => {
+      const deps = depsOf(asker);
       // Polls that the budget has slowed down do not keep a dialog's plan recent enough.
       const isSlow = (deps.model()?.periods.streams ?? 0) > shortestPeriods.streams;
-      return withAuditOutage(deps, await (isSlow ? planUnattended : planNow)(deps, command));
+      const plan = withAuditOutage(deps, await (isSlow ? planUnattended : planNow)(deps, command));
+      return asker?.run ? withStepChecks(whole, plan) : plan;
     },
     run: async (
       confirmed: ConfirmedPlan,
       signal: AbortSignal,
-      person?: string,
-      tenant?: ActingTenant,
+      asker?: Asker,
       service?: QueryingPage['service'],
     ): ReturnType<CommandPort['run']> => {
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
-      const deps = actingFor(asConfirmed(pipelineOf(tenant), confirmed), person);
+      const deps = asConfirmed(depsOf(asker), confirmed);
       const plan = await planNow(deps, confirmed.command, undefined, confirmed.seen);
       return ok(await runAction(deps, plan, { confirmed, onSent: listeners.get(confirmed), service }));
     },
   } satisfies CommandPort;
-  const evacuation = new EvacuationDriver(whole);
+  const evacuation = new Evacuations(whole);
   const mover = new Mover(whole);
   return {
     ...actions,
@@ -76,7 +79,6 @@ export function createCommands(given: CommandDeps) {
     mover,
     /** Call once for a session. */
     openFailureDesk: (host: FailureHost) => new FailureDesk({ deps: whole, actions, pipelineFor }, host),
-    checkStep: (plan: Plan) => withStepChecks(whole, plan),
     once,
     resumePeerChange: (run: Run, stream: StreamKey) =>
       peerChanges.resume(actingFor(whole, run.person ?? undefined), run, stream),
@@ -84,12 +86,8 @@ export function createCommands(given: CommandDeps) {
     refresh: async (command: Command) => {
       if (isByPreflight(command)) await whole.read(rereadScopeOf(command));
     },
-    finishStep: (
-      plan: Plan,
-      outcome: Outcome,
-      isCalledOff: () => boolean,
-      by: { person?: string; tenant?: ActingTenant },
-    ) => finishStep(actingFor(pipelineOf(by.tenant), by.person), plan, outcome, isCalledOff),
+    finishStep: (plan: Plan, outcome: Outcome, isCalledOff: () => boolean, asker: Asker) =>
+      finishStep(depsOf(asker), plan, outcome, isCalledOff),
     verifyStream: (order: VerifyOrder, tenant?: ActingTenant) => verifyStream(pipelineOf(tenant), order),
     /** Call before running the plan, to learn when its request is sent. */
     onSent: (plan: ConfirmedPlan, listener: () => void) => void listeners.set(plan, listener),
@@ -99,7 +97,7 @@ export function createCommands(given: CommandDeps) {
     runOperation: (call: Omit<OperationCall<unknown, OpError>, 'refuse'>) =>
       runOperation(pipelineFor(call.page), { ...call, refuse: (reason): OpError => ({ code: 'refused', reason }) }),
     stop: () => {
-      for (const part of [evacuation, mover, catchUp, senders]) part.stop();
+      for (const part of [mover, catchUp, senders]) part.stop();
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { Plan } from '#domain/actions/commands/command.ts';
+import type { Holder, Plan } from '#domain/actions/commands/command.ts';
 import type { Client } from '#domain/cluster/model/client-list.ts';
 import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
 import type { ContentBudget } from '#domain/account/content-budget.ts';
@@ -12,6 +12,7 @@ import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { UserPermissions } from '#domain/replies/servers.ts';
 import type { Run, RunDriver, RunHead } from '#domain/runs/run.ts';
+import type { RunnerHost } from '#domain/runs/runner.ts';
 import type { AccountSignIn } from '#domain/session/access/identity.ts';
 import type { AccessLevel } from '#domain/session/access/levels.ts';
 import type { Result } from '#lib/result.ts';
@@ -33,17 +34,13 @@ export type RereadScope =
     };
 
 /** What commands need from the running session. */
-export interface CommandDeps {
+export interface CommandDeps extends RunnerHost {
   readonly transport: Transport;
   readonly clock: Pick<Clock, 'now' | 'after'>;
-  /** Aborted when the session ends. */
-  readonly signal: AbortSignal;
   /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
   /** Shows long-running work to all who may see its subject. */
   readonly listRun?: (head: RunHead, driver: RunDriver, id?: string) => void;
-  /** Resolves once the listed runs would outlast a crash, as far as the disk takes them. */
-  readonly saveRuns?: () => Promise<void>;
   /** Of a meta group. In the service, it includes earlier runs. */
   readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
   readonly losses: {
@@ -56,8 +53,8 @@ export interface CommandDeps {
   readonly holdersSince?: (stream: StreamKey, since: number) => readonly string[];
   /** A failed message that is published again by hand is noted here. */
   readonly failures?: () => FailureLedger;
-  /** The run that has the stream to itself. */
-  readonly runOn?: ((stream: StreamKey) => Pick<Run, 'state'> | undefined) | undefined;
+  /** The run that has the stream to itself, other than the one that asks. */
+  readonly runOn?: ((stream: StreamKey, asker?: Holder) => Pick<Run, 'state'> | undefined) | undefined;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

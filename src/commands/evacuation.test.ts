@@ -31,7 +31,6 @@ async function session(isReadOnly = false, earlier: EvacuationRun | null = null)
     get run() {
       return base.commands.evacuation.run ?? null;
     },
-    stop: () => base.commands.stop(),
   };
   /** Completes the most recently requested move. */
   const move = () => {
@@ -66,7 +65,6 @@ describe('the evacuation runner', () => {
     await driver.ask(start);
     await until(() => driver.run?.state.kind === 'ended' && driver.run.sent.length === 0);
     expect(await driver.ask({ ...start, server: serverName('n2') })).toBeNull();
-    driver.stop();
   });
 
   it.each([
@@ -287,6 +285,5 @@ describe('the evacuation runner', () => {
     await running;
     await driver.ask(start);
     expect(await driver.ask({ ...start, server: serverName('n2') })).toEqual({ kind: 'anotherRunning' });
-    driver.stop();
   });
 });

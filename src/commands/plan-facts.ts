@@ -1,8 +1,10 @@
 import type { PermitContext } from '#domain/actions/commands/action.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
+import { snapshotTime } from '#domain/actions/preconditions/copy-risk.ts';
 import { acksRefusal, mayLoseAcks, streamExposedBy } from '#domain/actions/rules/lost-acks.ts';
-import { consumerPlace, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { phaseOfRun } from '#domain/runs/run.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
@@ -11,9 +13,6 @@ import type { PipelineDeps } from './deps.ts';
 import { listConsumerStates, readStored } from './stored-messages.ts';
 
 type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'run' | 'newHolders'>;
-
-/** A server takes a snapshot of the meta group each minute, and knows its new replicas from then on (ms). */
-const snapshotTime = 65_000;
 
 /** Reads what only a plan needs. The pre-flight, in contrast, is also repeated while the outcome is verified. */
 export async function readPlanFacts(
@@ -30,12 +29,12 @@ export async function readPlanFacts(
     isReachable && exposed !== null ? listConsumerStates(deps, streamPlace(exposed)) : null,
     isReachable && command.kind === 'streamScale' ? accountLimits(deps, streamPlace(command.stream)) : null,
   ]);
-  const stream = 'consumer' in command ? consumerPlace(command.consumer).stream : 'stream' in command && command.stream;
-  const holder = stream === false ? undefined : deps.runOn?.(stream);
+  const stream = streamOf(command);
+  const holder = stream === null ? undefined : deps.runOn?.(stream);
   return {
     stored,
     run: holder && phaseOfRun(holder),
-    newHolders: stream === false ? [] : deps.holdersSince?.(stream, deps.clock.now() - snapshotTime),
+    newHolders: stream === null ? [] : deps.holdersSince?.(stream, deps.clock.now() - snapshotTime),
     ...(consumers !== null && { listedConsumers: consumers.ok ? consumers.value : null }),
     ...(limits?.ok === true && { accountLimits: limits.value }),
   };

@@ -173,16 +173,3 @@ it('a lower limit can remove messages from a stream that discards new ones if an
   const config = JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, discard: 'new', max_msgs: 30 });
   expect((await session.plan({ kind: 'streamUpdate', stream, config })).removes).toEqual({ atLeast: 0, atMost: 70 });
 });
-
-it.each([
-  [{ discard: 'new', max_msgs: 99 }, true],
-  [{ discard: 'new', max_bytes: 1 }, true],
-  [{ discard: 'new', max_msgs: 100 }, undefined],
-  [{ discard: 'old', max_msgs: 99 }, undefined],
-])('with %j, a stream of 100 messages can stay over its limit: %s', async (settings, isNamed) => {
-  const session = await commandSession(createCommands);
-  const config = JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...settings });
-  expect((await session.plan({ kind: 'streamUpdate', stream, config })).mayThinReplica).toEqual(
-    isNamed && ['overLimit'],
-  );
-});

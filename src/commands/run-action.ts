@@ -4,6 +4,7 @@ import { changesPeers } from '#domain/actions/rules/actions.ts';
 import { backUpFirst } from './backups/backup-first.ts';
 import { runAudited } from './interlock/audited.ts';
 import type { RunDeps } from './peer-change/peer-changes.ts';
+import { onceRemembered } from './peer-change/once-remembered.ts';
 import { runRescue } from './rescue.ts';
 import { runCommand, send } from './run.ts';
 
@@ -41,7 +42,7 @@ export async function runAction(
     if (!confirmed.backsUp || !('stream' in command)) return run(deps);
     const taken = await backUpFirst(deps, command.stream, service);
     if (taken === null) return { kind: 'aborted', reason: 'backupFailed' };
-    const outcome = await run(deps);
+    const outcome = await onceRemembered(deps, plan, command.stream, await run(deps));
     // Also if it is still running: after a crash, a copy may never end.
     if (outcome.kind === 'notVerified') backup = taken.file;
     else await taken.discard();

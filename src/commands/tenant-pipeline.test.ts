@@ -14,7 +14,7 @@ const scale = (name: string): Command => ({
 
 it('a tenant’s plan is made from its own model, and reaches no other account', async () => {
   const { commands, model } = await commandSession(createCommands);
-  const permit = async (tenant?: ActingTenant) => (await commands.plan(scale('S'), tenant)).permit;
+  const permit = async (tenant?: ActingTenant) => (await commands.plan(scale('S'), tenant && { tenant })).permit;
   expect(await permit({ account: app, model })).toEqual({ kind: 'allowed' });
   const empty = () => ({ ...model(), streams: new Map() });
   expect(await permit({ account: app, model: empty })).toEqual({ kind: 'refused', reason: 'notReported' });
@@ -28,7 +28,11 @@ it('a tenant’s change of peers holds up its own next one, but not that of the 
   await clock.advance(12_000);
   session.answerWith(replyOf({}));
   const run = async (name: string, tenant?: ActingTenant) =>
-    commands.run(await commands.plan(scale(name), tenant), new AbortController().signal, 'ann', tenant);
+    commands.run(
+      await commands.plan(scale(name), tenant && { tenant }),
+      new AbortController().signal,
+      tenant && { tenant },
+    );
   const outcomes = Promise.all([run('S', { account: app, model }), run('T', { account: app, model }), run('U')]);
   await clock.advance(40_000);
   expect((await outcomes)[1]).toEqual({ ok: true, value: { kind: 'aborted', reason: 'anotherRunning' } });

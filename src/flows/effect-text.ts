@@ -20,11 +20,7 @@ export function describeEffect(t: Translate, plan: Plan, nameOf: (account: strin
   return {
     ...rest,
     lost: [...describeSideEffect(t, plan), ...lost, ...(plan.removes?.isRising ? [t('removal:rising')] : [])],
-    risk: [
-      ...describeLostPositions(t, [plan]),
-      ...(plan.mayThinReplica ?? []).map((cause) => t(`moves:risk.${cause}`)),
-      ...risk,
-    ],
+    risk: [...describeLostPositions(t, [plan]), ...risk],
   };
 }
 

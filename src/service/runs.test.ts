@@ -39,7 +39,7 @@ async function service(disk = { folder: temporaryFolder(), clusters: memoryKnown
     verifyStream: ({ signal }) =>
       new Promise((resolve) => signal.addEventListener('abort', () => resolve(err({ kind: 'noResponse' })))),
     plan: (command) => Promise.resolve({ command, basis, permit: { kind: 'allowed' }, effect: {} } as unknown as Plan),
-    run: ({ command }, _signal, person) =>
+    run: ({ command }, _signal, { person } = {}) =>
       new Promise(
         (resolve) =>
           void sent.push({ name: subjectOf(command).names.join(), person, end: (outcome) => resolve(ok(outcome)) }),

@@ -20,7 +20,7 @@ it.each(testedLines('2.14'))(
     const stream = await vi.waitFor(() => rowOf('ONE')!.key, 30_000);
 
     const edit = await run({ kind: 'streamUpdate', stream, config: JSON.stringify({ ...config, description: 'new' }) });
-    expect([edit.backsUp, edit.mayThinReplica, edit.losesPositions]).toEqual([undefined, undefined, undefined]);
+    expect([edit.backsUp, edit.losesPositions]).toEqual([undefined, undefined]);
 
     const folder = temporaryFolder();
     const downloads = await Downloads.open({ folder, clock: fakeClock(), warn: expect.unreachable });
@@ -34,7 +34,7 @@ it.each(testedLines('2.14'))(
     const filesWhenSent: string[] = [];
     commands.onSent(scale, () => filesWhenSent.push(...readdirSync(folder)));
     const service = { person: 'ann', openDownload: () => downloads.openDownload('ann') };
-    const outcome = await commands.run(scale, new AbortController().signal, 'ann', undefined, service);
+    const outcome = await commands.run(scale, new AbortController().signal, { person: 'ann' }, service);
     expect(outcome).toMatchObject({ value: { kind: 'verified' } });
     expect([filesWhenSent.length, readdirSync(folder).length]).toEqual([isAtLeast(line, 2, 15) ? 0 : 1, 0]);
   },

@@ -111,11 +111,11 @@ export class FailureDesk {
     if (existing) return { kind: isKeepStreamFor(stream, existing) ? 'done' : 'nameTaken' };
     // Without its configuration, the copies might be placed where the originals may not be.
     if (!source?.config) return notCreated({ kind: 'aborted', reason: 'notReported' });
-    const { person, tenant } = page.service ?? {};
+    const asker = page.service ?? {};
     const config = jsonText(streamRequest(keepStreamConfig(source, limits)));
-    const plan = await actions.plan({ kind: 'streamCreate', account, domain, config }, tenant);
+    const plan = await actions.plan({ kind: 'streamCreate', account, domain, config }, asker);
     if (plan.permit.kind === 'refused') return notCreated({ kind: 'aborted', reason: plan.permit.reason });
-    const ran = await actions.run(plan, this.#stopped.signal, person, tenant);
+    const ran = await actions.run(plan, this.#stopped.signal, asker);
     if (!ran.ok) return notCreated({ kind: 'aborted', reason: ran.error });
     return ran.value.kind === 'verified' ? { kind: 'done' } : notCreated(ran.value);
   }

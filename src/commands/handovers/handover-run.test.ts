@@ -70,8 +70,8 @@ it('does so too for a run that had stopped before the service did', async () => 
 
 it('goes on after the switch once the state disk takes writes again', async () => {
   const { clock, disk, run } = restarted('open');
-  disk.isFull = true;
   run.restart();
+  disk.isFull = true;
   await clock.advance(60_000);
   expect(run.shown).toMatchObject({ state: 'stopped', trouble: { kind: 'notSaved' }, keepsWaiting: true });
   disk.isFull = false;

@@ -99,8 +99,8 @@ export class HandoverRun {
       progress: () => ({ done: this.#record.step, of: this.#record.steps.length }),
       save: () => this.#saveStep(),
       onStop: (signal) => this.#onStop(signal),
-      isOwing: () => keepsWaiting(this.#record),
-      putBack: async (signal) => ((await this.#tryAgain(signal)) ? this.#goesOnAs : null),
+      mustRevert: () => keepsWaiting(this.#record),
+      revert: async (signal) => ((await this.#tryAgain(signal)) ? this.#goesOnAs : null),
       onState: (state) => this.#onState(state),
       onStart: (person) => {
         const entry = this.#entry ?? this.#openEntry(person ?? record.person);

@@ -6,6 +6,7 @@
 import { channelOver, JetStreamClient, type ApiChannel, type Queried } from '#collect/jetstream/client.ts';
 import { notFound } from '#collect/jetstream/errors.ts';
 import type { StreamConfigResult } from '#domain/account/queries.ts';
+import type { Holder } from '#domain/actions/commands/command.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { streamSince, type StreamIdentity } from '#domain/cluster/model/identity.ts';
@@ -69,6 +70,11 @@ export function admitTo<Checked>(
 /** For the steps of a run, which has one audit entry for them all, and has made sure that no other run has its streams. */
 export function asRun<Deps extends PipelineDeps>(deps: Deps): Deps {
   return { ...deps, audited: {}, runOn: undefined };
+}
+
+/** For a run whose steps are actions with an audit entry each. Only other runs stand in their way. */
+export function asStepOf<Deps extends PipelineDeps>(deps: Deps, run: Holder | undefined): Deps {
+  return run ? { ...deps, runOn: (stream) => deps.runOn?.(stream, run) } : deps;
 }
 
 /** A new group has to elect the leader that responds, and a purge of many messages rewrites files (ms). */

@@ -1,5 +1,6 @@
 import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
 import { accountInKey, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { withRealSettings } from '#domain/config/stream/temporary.ts';
@@ -27,7 +28,7 @@ class PeerChangeRun {
   /** `null` until there is an outcome, be it only that the change is still running. */
   outcome: Outcome | null = null;
   /** The stream may have temporary settings. */
-  isOwing = false;
+  mustRevert = false;
   /** An earlier session has begun it, and has not said whether it needed any. */
   isResumed = false;
   #isListed = false;
@@ -44,12 +45,12 @@ class PeerChangeRun {
         this.outcome = await work(signal);
         return this.outcome.kind === 'verified' ? 'done' : 'stopped';
       },
-      undo: async (signal) => ((await this.putBack(signal)) ? 'done' : 'stopped'),
+      undo: async (signal) => ((await this.revert(signal)) ? 'done' : 'stopped'),
       onStart: () => () => this.outcome && onOutcome?.(this.outcome),
-      isOwing: () => this.isOwing,
-      putBack: (signal) => this.putBack(signal).then(() => null),
+      mustRevert: () => this.mustRevert,
+      revert: (signal) => this.revert(signal).then(() => null),
       progress: () => ({ done: Number(this.runner.state === 'done'), of: 1 }),
-      holds: () => (stream !== null && this.isOwing ? [stream] : []),
+      holds: () => (stream !== null && this.mustRevert ? [stream] : []),
       steps: () => {
         const { outcome } = this;
         const isOpen = outcome === null || this.runner.state === 'running';
@@ -80,16 +81,16 @@ class PeerChangeRun {
   }
 
   /** Resolves with whether the stream has its real settings. */
-  async putBack(signal: AbortSignal): Promise<boolean> {
+  async revert(signal: AbortSignal): Promise<boolean> {
     const { deps, stream } = this;
-    if (!this.isOwing || stream === null) return true;
+    if (!this.mustRevert || stream === null) return true;
     const progress = { signal, tell: () => undefined, isCalledOff: () => false };
     const found = await streamClient(deps, streamPlace(stream)).find(streamDetailReply);
     const isPlain = (config: StreamConfig) => this.isResumed && withRealSettings(config) === config;
     const isNeedless = found.ok && (found.value === null || isPlain(found.value.config));
-    this.isOwing = !isNeedless && !(await setBack({ deps: asRun(deps), stream, progress }, true));
-    if (!this.isOwing && this.outcome?.kind === 'notVerified') this.outcome = notCompared;
-    return !this.isOwing;
+    this.mustRevert = !isNeedless && !(await setBack({ deps: asRun(deps), stream, progress }, true));
+    if (!this.mustRevert && this.outcome?.kind === 'notVerified') this.outcome = notCompared;
+    return !this.mustRevert;
   }
 }
 
@@ -114,14 +115,14 @@ export class PeerChanges {
         run.list();
         resolve((run.outcome = outcome));
       };
-      const owes = async (isOwing: boolean) => {
-        run.isOwing = isOwing;
+      const note = async (mustRevert: boolean) => {
+        run.mustRevert = mustRevert;
         run.list();
         await deps.saveRuns?.();
       };
       const work = (signal: AbortSignal) => {
         const progress = { tell, signal, isCalledOff: () => isCalledOff() || signal.aborted };
-        return plan.detour ? takeDetour(deps, confirmed, owes, progress) : changeDirectly(deps, confirmed, progress);
+        return plan.detour ? takeDetour(deps, confirmed, note, progress) : changeDirectly(deps, confirmed, progress);
       };
       const run = new PeerChangeRun(deps, stream, command, work, resolve);
       if (!isCancellation) this.#latest.set(stream, run);
@@ -132,9 +133,9 @@ export class PeerChanges {
   /** After a restart of the service. What the stream held before is no longer known, so it cannot be compared. */
   resume(deps: PipelineDeps, earlier: Run, stream: StreamKey): Promise<void> {
     const work = async (signal: AbortSignal): Promise<Outcome> =>
-      (await run.putBack(signal)) ? notCompared : { kind: 'notVerified', reason: 'settingsLeft' };
+      (await run.revert(signal)) ? notCompared : { kind: 'notVerified', reason: 'settingsLeft' };
     const run = new PeerChangeRun(deps, stream, { kind: 'streamUpdate', stream, config: '' }, work);
-    run.isOwing = true;
+    run.mustRevert = true;
     run.isResumed = true;
     run.list(earlier);
     this.#latest.set(stream, run);
@@ -156,8 +157,4 @@ export class PeerChanges {
       (latest) => phaseOfRun(run.runner) !== 'active' || !isRunning(latest) || isCalledOff(),
     );
   }
-}
-
-function streamOf(command: Command): StreamKey | null {
-  return 'stream' in command ? command.stream : null;
 }

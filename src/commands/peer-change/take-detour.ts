@@ -36,11 +36,11 @@ interface Journey {
   readonly progress: ChangeProgress;
 }
 
-/** `owes`: told before the stream gets temporary settings, and when those need not be set back any more. */
+/** `noteTemporary`: told before the stream gets temporary settings, and when those need not be set back any more. */
 export async function takeDetour(
   deps: PipelineDeps,
   confirmed: ConfirmedPlan,
-  owes: (isOwing: boolean) => Promise<void>,
+  noteTemporary: (isTemporary: boolean) => Promise<void>,
   progress: ChangeProgress,
 ): Promise<Outcome> {
   const { clock } = deps;
@@ -55,17 +55,17 @@ export async function takeDetour(
   const begun = clock.now();
   const opening = await editOf(deps, command.stream, withLimitsRetention);
   if (opening === null) return notSent;
-  await owes(true);
+  await noteTemporary(true);
   const stopTimer = clock.after(verifyDeadlineOf(plan), () => progress.tell(stillRunning));
   try {
     const opened = await step(journey, opening);
-    if (opened.kind === 'aborted' || opened.kind === 'failed') return await owes(false).then(() => opened);
+    if (opened.kind === 'aborted' || opened.kind === 'failed') return await noteTemporary(false).then(() => opened);
     const changed = opened.kind === 'verified' ? await changeMeanwhile(journey, command) : opened;
     // A stream whose replicas lack data is left as it is, so that Interest retention removes nothing more.
     if (changed.kind === 'notVerified' && changed.reason === 'dataMissing')
-      return await owes(false).then(() => changed);
+      return await noteTemporary(false).then(() => changed);
     if (!(await setBack(journey))) return { kind: 'notVerified', reason: 'settingsLeft' };
-    await owes(false);
+    await noteTemporary(false);
     const data = await followCopies(deps, baselines, progress);
     return withData(changed.kind === 'verified' ? { ...changed, tookMs: clock.now() - begun } : changed, data);
   } finally {

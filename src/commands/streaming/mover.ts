@@ -113,6 +113,7 @@ export class Mover {
       { task, account: null, person: person ?? null, byTenant: false, startedAt: deps.clock.now() },
       this.#latest.runner,
     );
+    this.#latest.start();
     return null;
   }
 }

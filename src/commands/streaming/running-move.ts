@@ -57,8 +57,11 @@ export class RunningMove {
     this.#nextPlanAt = this.#startedAt + planPause;
     this.#movesFor(plan);
     this.#sample();
+  }
+
+  start(): void {
     void this.runner.start().finally(() => {
-      this.#endedAt = context.deps.clock.now();
+      this.#endedAt = this.#context.deps.clock.now();
       this.#stopSampling();
       this.#sample();
     });

@@ -28,8 +28,6 @@ export const faults = {
   cancelSkips: [{ from: '2.11.0', fixed: '2.12.0' }],
   /** A server that crashes after any update of a stream, before its next meta snapshot, deletes its replica. */
   updateForgotten: [{ from: '2.11.0', fixed: '2.12.3' }],
-  /** Such a crash makes a replica of an interest stream drop what one consumer has acknowledged and another needs. */
-  updateThins: [{ from: '2.12.3', fixed: '2.15.0' }],
   /** Only the leader rejects a switch to Interest retention over a consumer's replicas; the others apply it. */
   followersSwitchRetention: [{ fixed: '2.15.0' }],
   /** A server that crashes soon after a mirror's promotion may stop its replica. */

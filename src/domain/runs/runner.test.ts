@@ -27,19 +27,19 @@ function started(change: Partial<RunKind> = {}) {
   return { clock, session, log, runner, ended: runner.start() };
 }
 
-it('saves between any two steps, and lets go of its streams at the end', async () => {
+it('saves before and after each step, and lets go of its streams at the end', async () => {
   const { clock, log, runner } = started();
   await clock.advance(2500);
   expect([runner.state, runner.holds()]).toEqual(['running', [stream]]);
   await clock.advance(1000);
   expect([runner.state, runner.holds()]).toEqual(['done', []]);
-  expect(log).toEqual(['step', 'save', 'step', 'save', 'step', 'save']);
+  expect(log).toEqual(['save', 'step', 'save', 'step', 'save', 'step', 'save']);
 });
 
-it('takes no further step that a crash would forget', async () => {
+it('takes no step that a crash would forget', async () => {
   const { clock, log, runner } = started({ save: () => Promise.resolve(false) });
   await clock.advance(5000);
-  expect([runner.state, log]).toEqual(['stopped', ['step']]);
+  expect([runner.state, log]).toEqual(['stopped', []]);
 });
 
 it('goes on from where it was paused', async () => {
@@ -65,28 +65,28 @@ it.for([
   expect([runner.state, undone]).toEqual([state, [false]]);
 });
 
-it('puts back what it owes without a person, and holds its streams until then', async () => {
-  const world = { isReachable: false, isOwing: true };
+it('reverts its temporary change without a person, and holds its streams until then', async () => {
+  const world = { isReachable: false, mustRevert: true };
   const { clock, runner } = started({
     step: () => Promise.resolve('stopped'),
-    isOwing: () => world.isOwing,
-    putBack: () => ((world.isOwing = !world.isReachable), Promise.resolve(null)),
+    mustRevert: () => world.mustRevert,
+    revert: () => ((world.mustRevert = !world.isReachable), Promise.resolve(null)),
   });
   await clock.advance(3_600_000);
   expect([runner.state, runner.holds()]).toEqual(['stopped', [stream]]);
   world.isReachable = true;
   await clock.advance(3000);
-  expect([world.isOwing, runner.holds()]).toEqual([false, []]);
+  expect([world.mustRevert, runner.holds()]).toEqual([false, []]);
 });
 
 it('tries nothing more once it is given up, or its session ends', async () => {
   for (const end of ['cancel', 'session']) {
     let tries = 0;
-    const putBack = () => ((tries += 1), Promise.resolve(null));
+    const revert = () => ((tries += 1), Promise.resolve(null));
     const { clock, runner, session } = started({
       step: () => Promise.resolve('stopped'),
-      isOwing: () => true,
-      putBack,
+      mustRevert: () => true,
+      revert,
     });
     await clock.advance(4000);
     if (end === 'cancel') runner.cancel();
@@ -98,8 +98,13 @@ it('tries nothing more once it is given up, or its session ends', async () => {
 
 it('lets a person decide who asks while its stop is being saved', async () => {
   const saved = Promise.withResolvers<boolean>();
-  const owing = { isOwing: () => true, putBack: () => Promise.resolve(null) };
-  const { clock, runner } = started({ step: () => Promise.resolve('stopped'), save: () => saved.promise, ...owing });
+  const temporary = { mustRevert: () => true, revert: () => Promise.resolve(null) };
+  const saves = [Promise.resolve(true), saved.promise];
+  const { clock, runner } = started({
+    step: () => Promise.resolve('stopped'),
+    save: () => saves.shift()!,
+    ...temporary,
+  });
   await clock.advance(0);
   const settled = runner.settle();
   saved.resolve(true);
@@ -109,9 +114,10 @@ it('lets a person decide who asks while its stop is being saved', async () => {
 
 it('is interrupted by the end of its session, and saves nothing afterwards', async () => {
   const { clock, log, runner, session } = started();
+  await clock.advance(0);
   session.abort();
   await clock.advance(5000);
-  expect([runner.state, log]).toEqual(['interrupted', ['step']]);
+  expect([runner.state, log]).toEqual(['interrupted', ['save', 'step']]);
 });
 
 it('stops at a bug, and reports it', async () => {

@@ -18,22 +18,30 @@ export interface RunKind {
   readonly progress: () => RunStatus['progress'];
   readonly steps?: () => readonly RunStep[];
   readonly canPause?: boolean;
-  /** The streams that it has to itself while it is active, or has something to put back. */
+  /** The streams that it has to itself while it is active, or has something to revert. */
   readonly holds?: () => readonly StreamKey[];
-  /** Called after each step. Resolves with whether the run may go on. */
+  /** Called before and after each step. Resolves with whether the run may go on. Default: the host's. */
   readonly save?: () => Promise<boolean>;
   /** Called before a problem stops the run. */
   readonly onStop?: (signal: AbortSignal) => Promise<void>;
   /** Whether it has left something changed that was meant to be so only for the time being. */
-  readonly isOwing?: () => boolean;
-  /** Tries to put that back. Resolves with the state in which the run can go on, if it can. */
-  readonly putBack?: (signal: AbortSignal) => Promise<ActiveState | null>;
+  readonly mustRevert?: () => boolean;
+  /** Tries to revert that. Resolves with the state in which the run can go on, if it can. */
+  readonly revert?: (signal: AbortSignal) => Promise<ActiveState | null>;
   readonly onState?: (state: RunState) => void;
   /** Called when steps begin to be taken. Returns what to call when they end. */
   readonly onStart?: (person: string | undefined) => () => void;
 }
 
-/** How soon a stopped run that owes something tries again (ms). */
+export interface RunnerHost {
+  readonly clock: Pick<Clock, 'after'>;
+  /** Aborted when the session ends. */
+  readonly signal: AbortSignal;
+  /** Resolves once the listed runs would outlast a crash, as far as the disk takes them. */
+  readonly saveRuns?: () => Promise<void>;
+}
+
+/** How soon a stopped run tries again to revert its temporary change (ms). */
 const retryPeriod: DurationMs = 3000;
 
 /** Owns the life cycle of a run. See docs/internals/interlock.md. */
@@ -46,10 +54,10 @@ export class Runner implements RunDriver {
   /** A person is about to decide how it goes on. */
   #isSettling = false;
 
-  /** `host.signal`: aborted when the session ends. `state`: the one that was saved. */
+  /** `state`: the one that was saved. */
   constructor(
     private readonly kind: RunKind,
-    private readonly host: { readonly clock: Pick<Clock, 'after'>; readonly signal: AbortSignal },
+    private readonly host: RunnerHost,
     state: RunState = 'running',
   ) {
     this.#state = state;
@@ -79,7 +87,8 @@ export class Runner implements RunDriver {
       this.#halt(this.#isActive() ? 'cancelling' : 'cancelled');
   };
 
-  readonly holds = (): readonly StreamKey[] => (this.#isActive() || this.#isOwing() ? (this.kind.holds?.() ?? []) : []);
+  readonly holds = (): readonly StreamKey[] =>
+    this.#isActive() || this.#mustRevert() ? (this.kind.holds?.() ?? []) : [];
 
   status(): RunStatus {
     return { state: this.state, progress: this.kind.progress() };
@@ -106,7 +115,7 @@ export class Runner implements RunDriver {
         const onEnd = this.kind.onStart?.(person);
         await this.#takeSteps().finally(onEnd);
       }
-      const next = await this.#putBack();
+      const next = await this.#revert();
       if (next === null) return;
       this.#become(next);
     }
@@ -114,18 +123,21 @@ export class Runner implements RunDriver {
 
   async #takeSteps(): Promise<void> {
     try {
+      // Taking a run back must not depend on the disk.
+      const saved = this.state === 'running' && this.#save();
+      if (saved && !(await saved)) await this.#stop(() => this.state !== 'running');
       while (this.state === 'running' || (this.state === 'cancelling' && this.kind.undo)) await this.#takeStep();
       if (this.state === 'pausing') this.#become('paused');
       if (this.state === 'cancelling') this.#become('cancelled');
     } catch (error) {
       this.#become('stopped');
-      await this.kind.save?.();
+      await this.#save();
       throw error;
     }
   }
 
   async #takeStep(): Promise<void> {
-    const { step, undo, save, onStop } = this.kind;
+    const { step, undo } = this.kind;
     const isUndoing = this.#state === 'cancelling';
     const isCutShort = () =>
       this.host.signal.aborted || (!isUndoing && undo !== undefined && this.#state === 'cancelling');
@@ -133,19 +145,27 @@ export class Runner implements RunDriver {
     if (isCutShort()) return;
     if (outcome === 'done') this.#become(isUndoing ? 'cancelled' : 'done');
     if (outcome === 'more' && isUndoing) this.#become('running');
-    if (outcome !== 'stopped' && ((await save?.()) !== false || !this.#isActive())) return;
-    await onStop?.(this.#freshSignal());
-    if (isCutShort()) return;
-    this.#become('stopped');
-    await save?.();
+    if (outcome !== 'stopped' && ((await this.#save()) !== false || !this.#isActive())) return;
+    await this.#stop(isCutShort);
   }
 
-  async #putBack(): Promise<ActiveState | null> {
+  async #stop(isCutShort: () => boolean): Promise<void> {
+    await this.kind.onStop?.(this.#freshSignal());
+    if (isCutShort()) return;
+    this.#become('stopped');
+    await this.#save();
+  }
+
+  #save(): Promise<boolean> | undefined {
+    return this.kind.save?.() ?? this.host.saveRuns?.().then(() => true);
+  }
+
+  async #revert(): Promise<ActiveState | null> {
     const signal = this.#freshSignal();
-    const isWanted = () => this.#isOwing() && !this.#isSettling && !signal.aborted;
+    const isWanted = () => this.#mustRevert() && !this.#isSettling && !signal.aborted;
     while (isWanted()) {
       await sleep(this.host.clock, retryPeriod, signal);
-      const next = isWanted() ? await this.kind.putBack?.(signal) : null;
+      const next = isWanted() ? await this.kind.revert?.(signal) : null;
       if (next && !signal.aborted) return next;
     }
     return null;
@@ -161,8 +181,8 @@ export class Runner implements RunDriver {
     return phaseOfRun({ state: this.#state }) === 'active';
   }
 
-  #isOwing(): boolean {
-    return phaseOfRun({ state: this.#state }) === 'idle' && this.kind.isOwing?.() === true;
+  #mustRevert(): boolean {
+    return phaseOfRun({ state: this.#state }) === 'idle' && this.kind.mustRevert?.() === true;
   }
 
   #halt(state: RunState): void {

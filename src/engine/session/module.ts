@@ -26,8 +26,6 @@ export interface EngineModule extends TopicSource {
   observe?(observation: Observation): void;
   /** Has the collector poll what is on screen. Called whenever that or the model changes. */
   poll?(watches: readonly WatchedTopic[]): void;
-  /** What a tenant of the service sees of it. Omitted: nothing. */
-  forTenant?(tenant: TenantContext): TopicSource;
   stop?(): void;
 }
 
@@ -78,17 +76,17 @@ export type ModuleClass<Module extends EngineModule = EngineModule> = new (conte
 /** The modules of one session, each after those that it depends on. */
 export class Modules {
   readonly all: EngineModule[] = [];
-  readonly #context: ModuleContext;
+  readonly context: ModuleContext;
 
   constructor(kinds: readonly ModuleClass[], context: Omit<ModuleContext, 'modules'>) {
-    this.#context = { ...context, modules: this };
+    this.context = { ...context, modules: this };
     for (const kind of kinds) this.get(kind);
   }
 
   get<Module extends EngineModule>(Kind: ModuleClass<Module>): Module {
     const known = this.all.find((module): module is Module => module instanceof Kind);
     if (known) return known;
-    const module = new Kind(this.#context);
+    const module = new Kind(this.context);
     this.all.push(module);
     return module;
   }

@@ -10,6 +10,7 @@ import { clusterRow } from '#engine/session/cluster-row.ts';
 import { problemsIn, viewOf, type EngineView } from '#engine/session/engine-view.ts';
 import type { ModelHost } from '#engine/session/model-host.ts';
 import type { Modules, TopicSource } from '#engine/session/module.ts';
+import { tenantSources } from './tenant-sources.ts';
 
 /** Makes the view of one account from each view of the whole cluster, by assembling a model of that account's facts. */
 export class TenantView {
@@ -21,7 +22,7 @@ export class TenantView {
 
   constructor(account: AccountId, modules: Modules) {
     this.#account = account;
-    this.#sources = modules.all.flatMap((module) => module.forTenant?.({ account, facts: () => this.#facts }) ?? []);
+    this.#sources = tenantSources(modules, { account, facts: () => this.#facts });
   }
 
   next(whole: EngineView, { facts, inventory, assessment }: ModelHost): EngineView {

@@ -84,7 +84,6 @@ export class FileHistoryKeeper implements HistoryKeeper {
     this.#runStates = states;
 
     const isNewState = evacuation?.state !== this.#evacuationState;
-    this.#evacuationState = evacuation?.state;
     if (isDue(evacuationPart, isNewState ? 0 : intervals.events, evacuation)) this.#saveEvacuation(evacuation);
     const blindSince = log.watchedAt === log.lastModelAt ? null : log.watchedAt;
     const hasNews = isDue(incidentsPart, intervals.events, log.ended, log.open, blindSince);
@@ -131,7 +130,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
   }
 
   #saveRuns(): Promise<void> {
-    const { runs } = this.#session;
+    const { runs, evacuation } = this.#session;
+    if (evacuation.run?.state !== this.#evacuationState) this.#saveEvacuation(evacuation.run);
     const states = statesOf(runs.rows);
     if (states !== this.#runStates) this.#write(runsPart, null, savedRuns(runs));
     this.#runStates = states;
@@ -139,6 +139,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   }
 
   #saveEvacuation(run: EvacuationRun | null): void {
+    this.#evacuationState = run?.state;
     if (run === null || run.state.kind === 'ended' || run.state.kind === 'cancelled') {
       this.#write(evacuationPart, null);
       return;

@@ -226,7 +226,7 @@ export interface Plan {
   readonly effect: Effect;
   /** Absent if the change removes no stored message. Otherwise it is confirmed as a purge is, and needs that right. */
   readonly removes?: Removal | undefined;
-  /** The stream whose messages it removes, as it was then. A purge stops at its last sequence. */
+  /** The stream that it is for, as it was then. A purge stops at its last sequence. */
   readonly seen?: StreamIdentity | undefined;
   /** The consumers whose position the change can lose, other than those that it deletes or resets on purpose. */
   readonly losesPositions?: readonly ConsumerKey[];
@@ -245,18 +245,9 @@ export interface Plan {
   readonly backsUp?: true;
   /** The change is made safe by Limits retention meanwhile. Its request is then one of several, and must not be sent alone. */
   readonly detour?: true;
-  /** Why one replica can come to lack messages that the others keep. */
-  readonly mayThinReplica?: readonly ThinningCause[];
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }
-
-/**
- * - `newReplica`: a new replica of an interest stream misses messages. Comparing the replicas afterwards shows it.
- * - `restart`: a server that crashes soon after the change drops messages of an interest stream when it restarts.
- * - `overLimit`: the stream stays above its limit, at which a replica that is filled anew stops.
- */
-export type ThinningCause = 'newReplica' | 'restart' | 'overLimit';
 
 /** `notFound`: no known stream has the audit subject. `rejecting`: the latest entry was not stored. */
 export type AuditOutage = 'down' | 'notFound' | 'rejecting';
@@ -382,14 +373,21 @@ export interface ActingTenant {
   readonly admit?: () => boolean;
 }
 
+/** Who asks. Without the service, there is neither a person nor a tenant. */
+export interface Asker {
+  readonly person?: string;
+  readonly tenant?: ActingTenant;
+  /** Set for a step of this run, which nobody watches. */
+  readonly run?: Holder;
+}
+
 /** The only way to change the cluster. Implemented in `commands/` and absent from read-only builds. */
 export interface CommandPort {
-  plan(command: Command, tenant?: ActingTenant): Promise<Plan>;
-  /** `person`: who asks, if the service has admitted the page. */
-  run(
-    plan: ConfirmedPlan,
-    signal: AbortSignal,
-    person?: string,
-    tenant?: ActingTenant,
-  ): Promise<Result<Outcome, RefusalReason>>;
+  plan(command: Command, asker?: Asker): Promise<Plan>;
+  run(plan: ConfirmedPlan, signal: AbortSignal, asker?: Asker): Promise<Result<Outcome, RefusalReason>>;
+}
+
+/** Tells a run from the others that have streams to themselves. */
+export interface Holder {
+  readonly holds: () => readonly StreamKey[];
 }

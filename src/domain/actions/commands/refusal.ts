@@ -93,6 +93,8 @@ export type RefusalReason =
   | 'interestAtRisk'
   /** A run takes no backups, because nobody is there to receive one. */
   | 'needsBackup'
+  /** The stream holds more than its limits, at which a new replica would stop. */
+  | 'overLimit'
   | BackupObstacle
   | 'backupFailed'
   /** The only replica that would stay is new; see the fault `newReplicaForgotten`. */

@@ -1,4 +1,4 @@
-import { consumerPlace, streamPlace, type AccountId } from '#domain/base/ids.ts';
+import { consumerPlace, streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
 import type { Command } from './command.ts';
 import { nameInConfig } from './config-name.ts';
 
@@ -8,6 +8,12 @@ export interface CommandSubject {
   readonly account: AccountId | null;
   /** From the outside in: stream and consumer, server and client, or a single name. */
   readonly names: readonly string[];
+}
+
+/** The stream that a command acts on, be it through one of its consumers. */
+export function streamOf(command: Command): StreamKey | null {
+  if ('consumer' in command) return consumerPlace(command.consumer).stream;
+  return 'stream' in command ? command.stream : null;
 }
 
 /** Follows from the fields of a command, so a new kind that uses the same fields needs nothing here. */

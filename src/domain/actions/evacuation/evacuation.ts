@@ -168,6 +168,16 @@ export function personOf(state: EvacuationRunState): string | undefined {
   return 'person' in state ? state.person : undefined;
 }
 
+/** The same after a restart of the service. */
+export function runIdOf({ startedAt }: EvacuationRun): string {
+  return `evacuation-${startedAt}`;
+}
+
+export function progressOf({ streams, server }: EvacuationRun, model: ClusterModel | null) {
+  const left = streams.filter((key) => model?.streams.get(key)?.replicas.some((one) => one.server === server));
+  return { done: streams.length - left.length, of: streams.length };
+}
+
 /** Extracts the rows from a model. */
 export function evacuationClusterOf({ link, servers, metas, streams, accounts }: ClusterModel): EvacuationCluster {
   return {

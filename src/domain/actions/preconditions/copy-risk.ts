@@ -11,7 +11,7 @@
  * stays the source of the copy although a quorum remains. From 2.15 on, they can also come to a new replica too late.
  * With a crash, scaling such a stream from two replicas to one has that fault too.
  */
-import { approximate } from '#domain/base/count.ts';
+import { approximate, compare, type Count, type Limit } from '#domain/base/count.ts';
 import { maxBackupBytes } from '#domain/base/files.ts';
 import type { AccountId, DomainName, ServerName } from '#domain/base/ids.ts';
 import type { Fault } from '#domain/base/server-faults.ts';
@@ -23,17 +23,20 @@ import type { Plan } from '#domain/actions/commands/command.ts';
 import { isTransientRefusal, type BackupObstacle, type RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { detourObstacle } from './detour.ts';
 import { isInSync, leaderOf } from './group.ts';
-import { thinningCauses } from './thinning.ts';
 
 /**
  * Unless a detour avoids it, a run leaves out a stream with any of these. A single action is refused too, except for
  * `needsBackup`: that fault needs a crash, and a backup is taken first.
  */
-export type CopyRisk = 'interestAtRisk' | 'onlyCopyAtRisk' | 'needsBackup';
+export type CopyRisk = (typeof copyRisks)[number];
+const copyRisks = ['interestAtRisk', 'onlyCopyAtRisk', 'overLimit', 'needsBackup'] as const;
 
 export function isCopyRisk(reason: string): reason is CopyRisk {
-  return reason === 'interestAtRisk' || reason === 'onlyCopyAtRisk' || reason === 'needsBackup';
+  return copyRisks.some((risk) => risk === reason);
 }
+
+/** A server takes a snapshot of the meta group each minute, and knows its new replicas from then on (ms). */
+export const snapshotTime = 65_000;
 
 export interface StreamAtRisk {
   readonly stream: StreamModel;
@@ -104,6 +107,7 @@ export class CopyRisks {
 
   /** The risk that remains after any detour. */
   of(stream: StreamModel, change: PeerChange): CopyRisk | null {
+    if (change.kept < change.size && isOverLimit(stream)) return 'overLimit';
     const meanwhile = stream.config !== null && this.takesDetour(stream, change) ? stream.config : null;
     return this.ofOneRequest(meanwhile ? { ...stream, config: { ...meanwhile, retention: 'limits' } } : stream, change);
   }
@@ -179,16 +183,17 @@ export function withCopyRisk(
   const keepsNew = change.size === 1 && stream.replicas.length > 1 && newHolders.includes(leaderOf(stream) ?? '');
   if (change.kind === 'scale' && keepsNew && anyServerHas(model, stream.domain, 'newReplicaForgotten'))
     return refused(plan, 'replicaYoung');
-  const isDetour = risks.takesDetour(stream, change);
-  const causes = thinningCauses(model, stream, change).filter((cause) => !isDetour || cause !== 'newReplica');
-  const safe: Plan = {
-    ...plan,
-    ...(causes.length > 0 && { mayThinReplica: causes }),
-    // No single command is safe to run by hand.
-    ...(isDetour && { detour: true, cli: '', olderCli: '' }),
-  };
+  // No single command is safe to run by hand.
+  const safe: Plan = risks.takesDetour(stream, change) ? { ...plan, detour: true, cli: '', olderCli: '' } : plan;
   const reason = risks.refusalOf(stream, change);
   return reason === null ? safe : refused(safe, reason);
+}
+
+/** A stream that discards new messages may keep old ones above a lowered limit, at which a new replica stops. */
+function isOverLimit({ config, state }: StreamModel): boolean {
+  const exceeds = (used: Count, limit: Limit) => limit !== 'unlimited' && compare(used, limit) > 0;
+  if (config?.discard !== 'new' || state === null) return false;
+  return exceeds(state.messages, config.maxMessages) || exceeds(state.bytes, config.maxBytes);
 }
 
 export function asStepOfRun(plan: Plan): Plan {

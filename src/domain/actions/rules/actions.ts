@@ -2,7 +2,7 @@ import { exceedsRemoval } from '#domain/base/removal.ts';
 import { withDomainOption } from '#domain/base/shell.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import { streamSince } from '#domain/cluster/model/identity.ts';
+import { identityOf, streamSince } from '#domain/cluster/model/identity.ts';
 import { reaches } from '#domain/session/access/levels.ts';
 import { accountAndDomainOf } from '#domain/actions/commands/account-of.ts';
 import type { Action, PermitContext, ReplyKind, Verification } from '#domain/actions/commands/action.ts';
@@ -21,7 +21,8 @@ import {
   type PreflightResult,
 } from '#domain/actions/commands/preflight.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
-import { sameBasis } from '#domain/actions/preconditions/group.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
+import { leaderOf, sameBasis } from '#domain/actions/preconditions/group.ts';
 import { consumerCreate, consumerUpdate } from './consumer-config.ts';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery.ts';
 import { withGrantedStop } from './granted-stop.ts';
@@ -78,7 +79,7 @@ const actions: Actions = {
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
   const own = withinLevel(model, planOf(model, command.kind, command, context), context);
-  const plan = [withGrantedStop, withRun, withRemoval, withLostAcks, withLostPositions].reduce(
+  const plan = [withSeen, withGrantedStop, withRun, withRemoval, withLostAcks, withLostPositions].reduce(
     (made, add) => add(made, model, context),
     own,
   );
@@ -87,6 +88,15 @@ export function planCommand(model: ClusterModel, command: Command, context: Perm
   const { cli, olderCli } = plan;
   const older = olderCli === undefined ? {} : { olderCli: withDomainOption(place.domain, olderCli) };
   return { ...plan, cli: withDomainOption(place.domain, cli), ...older };
+}
+
+/** Another stream of the same name is not what the person has confirmed anything for. */
+function withSeen(plan: Plan, model: ClusterModel, { preflight }: PermitContext): Plan {
+  const key = streamOf(plan.command);
+  const row = key && !isByPreflight(plan.command) ? model.streams.get(key) : undefined;
+  const read = preflight && 'content' in preflight ? preflight.content?.identity : undefined;
+  const seen = read ?? (row?.state && leaderOf(row) && identityOf({ ...row.state, created: row.created }));
+  return seen ? { ...plan, seen } : plan;
 }
 
 /** Refuses what Conclave's access cannot do, and marks what it can check only in part. */
@@ -147,7 +157,9 @@ export function departureFrom(confirmed: ConfirmedPlan, later: Plan): RefusalRea
   if (!isOnSameBasis(confirmed, later) || (later.backsUp && !confirmed.backsUp)) return 'planChanged';
   const { command, seen, removes } = confirmed;
   const sameness = seen && later.seen ? streamSince(seen, later.seen) : 'same';
-  if (sameness !== 'same') return sameness === 'replaced' ? 'streamReplaced' : 'planChanged';
+  if (sameness === 'replaced') return 'streamReplaced';
+  // A replica that is behind, or has lost messages, must not stand in the way of its own repair.
+  if (sameness === 'unknown' && later.removes !== undefined) return 'planChanged';
   if (later.removes === undefined || (command.kind === 'streamDelete' && removes !== undefined)) return null;
   // Within the confirmed sequences, only a leader that had lost messages can have counted too few.
   const count = isBoundedRemoval(command) && removes !== undefined ? later.removes.atLeast : later.removes.atMost;

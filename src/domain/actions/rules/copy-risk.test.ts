@@ -11,7 +11,6 @@ import type { Command } from '#domain/actions/commands/command.ts';
 import type { PreflightResult } from '#domain/actions/commands/preflight.ts';
 import { evacuationClusterOf } from '#domain/actions/evacuation/evacuation.ts';
 import { evacuation } from '#domain/actions/evacuation/plan.ts';
-import { thinningCauses } from '#domain/actions/preconditions/thinning.ts';
 import { departureFrom, planCommand } from './actions.ts';
 
 const [domain, n1] = [domainName(''), serverName('n1')];
@@ -193,9 +192,6 @@ describe('servers of several versions', () => {
   it.each([null, 'dev'])('take an ordinary edit without a word if a version is %s', (version) => {
     const unknown = (retention: Retention) => withServer(cluster('2.15.3', retention, 1), 'n1', { version });
     expect(edit(unknown('limits'), { description: '"Orders"' })).toBe('safe');
-    const model = unknown('interest');
-    const shared = { ...model.streams.get(stream)!, state: null };
-    expect(thinningCauses(model, shared, { kept: 1, size: 3 })).toEqual(['newReplica']);
   });
 
   it('include one that an ordinary user knows only from the leaders', () => {

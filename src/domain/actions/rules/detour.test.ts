@@ -72,21 +72,18 @@ it('a plan with a detour gives no command to run by hand, and the servers may no
   expect(way(model, { kind: 'serverEvacuate', domain, server: n1 })).toBe('refused: interestAtRisk');
 });
 
-it('a plan that copies an interest stream without a detour says that the new replica can miss messages', () => {
-  const names = (config: Partial<ReportedStreamConfig>) =>
-    planOf(cluster('2.14.10', config, ['n1', 'n2', 'n3']), { ...move, from: serverName('n2') }).mayThinReplica;
-  expect([names({ ...interest, sealed: true }), names({})]).toEqual([['newReplica'], undefined]);
-});
-
 it.each([
-  ['2.14.10', 2, ['restart']],
-  ['2.12.3', 2, ['restart']],
-  ['2.14.10', 1, undefined],
-  ['2.10.27', 2, undefined],
-  ['2.15.3', 2, undefined],
-])('on %s, an updated interest stream with %i consumers can be thinned by %j', (version, consumers, causes) => {
-  const model = withRow(cluster(version, interest, ['n1', 'n2']), ({ state }) => ({ state: { ...state!, consumers } }));
-  expect(planOf(model).mayThinReplica).toEqual(causes);
+  [{ discard: 'new', maxMessages: 9 }, 'refused: overLimit'],
+  [{ discard: 'new', maxBytes: 99 }, 'refused: overLimit'],
+  [{ discard: 'new', maxMessages: 10, maxBytes: 100 }, 'direct'],
+  [{ discard: 'old', maxMessages: 9 }, 'direct'],
+] as const)('a stream of 10 messages and 100 bytes with %j gets a new replica: %s', (config, expected) => {
+  const model = withRow(cluster('2.15.3', config, ['n1', 'n2']), ({ state }) => ({
+    state: { ...state!, messages: 10, bytes: 100 },
+  }));
+  const row = model.streams.get(stream)!;
+  const scale = (size: number) => new CopyRisks(model.servers.values(), []).of(row, scaling(row, size));
+  expect([way(model), scale(3), scale(1)]).toEqual([expected, expected === 'direct' ? null : 'overLimit', null]);
 });
 
 it.each([

@@ -1,10 +1,11 @@
 import * as v from 'valibot';
-import { consumerPlace, type ServerName } from '#domain/base/ids.ts';
+import type { ServerName } from '#domain/base/ids.ts';
 import type { ClusterModel, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { stopsWithout } from '#domain/cluster/model/usable-votes.ts';
 import { streamVote } from '#domain/cluster/model/votes.ts';
 import { parseJsonText } from '#domain/config/schema/json-text.ts';
 import type { Plan } from '#domain/actions/commands/command.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
 
 /** A group with fewer replicas stops with any one of their servers. */
 const fewestTolerantReplicas = 3;
@@ -25,8 +26,7 @@ export function withGrantedStop(plan: Plan, model: ClusterModel): Plan {
 
 /** While its peers change, a group has less to spare than before and afterwards. */
 function makesMoreStop({ command, effect }: Plan, model: ClusterModel, { name, granted }: ServerModel): boolean {
-  const key =
-    'stream' in command ? command.stream : 'consumer' in command ? consumerPlace(command.consumer).stream : null;
+  const key = streamOf(command);
   const stream = key === null ? undefined : model.streams.get(key);
   const isThere = stream?.replicas.some(({ server }) => server === name) === true;
   // Someone who has the Maintenance page open can still empty the server first. A script does not look again.

@@ -1,7 +1,7 @@
 /** Applies the calculation in `config/removal` to every kind of command. */
 import { add } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
-import { consumerPlace, streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { streamName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import { anyHas, versionsIn } from '#domain/base/version.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -16,6 +16,7 @@ import { accountAndDomainOf } from '#domain/actions/commands/account-of.ts';
 import type { PermitContext } from '#domain/actions/commands/action.ts';
 import type { Command, Plan } from '#domain/actions/commands/command.ts';
 import { noPreflightResult, type PreflightResult } from '#domain/actions/commands/preflight.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
 import { cancelMayRemove } from '#domain/actions/preconditions/cancel-risk.ts';
 import { expiredIn } from './stream-restore.ts';
 
@@ -28,9 +29,7 @@ export function withRemoval(plan: Plan, model: ClusterModel, context: PermitCont
   const upstreams = newUpstreams(model, plan.command, context.preflight ?? noPreflightResult);
   const isRefused = plan.permit.kind === 'allowed' && upstreams.some((one) => mayEmptyReplica(model, one));
   if (isRefused) return { ...plan, permit: { kind: 'refused', reason: 'upstreamAtRisk' } };
-  if (removes === undefined) return plan;
-  const seen = context.preflight?.kind === 'streamContent' ? context.preflight.content.identity : undefined;
-  return { ...plan, removes, ...(seen && { seen }) };
+  return removes === undefined ? plan : { ...plan, removes };
 }
 
 function mayEmptyReplica({ servers }: ClusterModel, { upstream }: NewUpstream): boolean {
@@ -99,7 +98,7 @@ export function contentChangesOf(
   command: Command,
   preflight: PreflightResult,
 ): readonly StreamContentChange[] {
-  const stream = 'consumer' in command ? consumerPlace(command.consumer).stream : 'stream' in command && command.stream;
+  const stream = streamOf(command);
   const change = stream && changeOf(command, preflight, retentionOf(model, stream));
   const sourced = newUpstreams(model, command, preflight).flatMap(({ source, upstream }): StreamContentChange[] => {
     if (upstream === undefined) return [];

@@ -17,7 +17,6 @@ import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { editing, withCopyRisk } from '#domain/actions/preconditions/copy-risk.ts';
 import { basisOf, isChanging, isCopied, peersOf } from '#domain/actions/preconditions/group.ts';
 import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
-import { withOverLimit } from '#domain/actions/preconditions/thinning.ts';
 import { administrationRefusal } from './administration.ts';
 import { assetPlan, configRefusal, type AssetParts } from './asset.ts';
 import { forwardsToServers } from './forwarding.ts';
@@ -65,9 +64,7 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
     });
     if (!stream || comparison === null) return plan;
     const change = editing(stream, comparison.changes, comparison.replicas);
-    const judged = withCopyRisk(plan, model, stream, change, context.newHolders);
-    const edit = context.preflight?.kind === 'streamAgainst' ? context.preflight.edit : undefined;
-    return edit ? withOverLimit(judged, stream, edit.after) : judged;
+    return withCopyRisk(plan, model, stream, change, context.newHolders);
   },
   verdict: (model, { basis, effect }, { stream: key }, preflight): Verification => {
     const verdict = verifyConfig(preflight, basis.asked);

@@ -1,7 +1,7 @@
 import type { Commands } from '#commands/create-commands.ts';
 import type { CommandDeps } from '#commands/deps.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
-import type { ActingTenant, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
+import type { Asker, ConfirmedPlan, Outcome } from '#domain/actions/commands/command.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { levelOf } from '#domain/session/access/levels.ts';
 import { err, ok, type Result } from '#lib/result.ts';
@@ -42,7 +42,7 @@ export class ActionsModule implements EngineModule {
 
   readonly operations: Partial<OpHandlers> = {
     planCommand: (command, { page }) =>
-      this.use(async (commands) => ok(await commands.plan(command, page.service?.tenant))),
+      this.use(async (commands) => ok(await commands.plan(command, page.service ?? {}))),
     runCommand: (plan, call) =>
       this.use((commands) =>
         commands.once(call.page, plan, async () => {
@@ -90,15 +90,15 @@ export class ActionsModule implements EngineModule {
   run(
     plan: ConfirmedPlan,
     { signal, sent }: OpCall,
-    { person, tenant }: Asker,
+    asker: Asker,
     service?: QueryingPage['service'],
   ): Promise<Result<Outcome, OpError>> {
     const { modules, clock, onChange } = this.context;
     return this.use(async (commands) => {
       commands.onSent(plan, sent);
-      const ran = await commands.run(plan, signal, person, tenant, service);
+      const ran = await commands.run(plan, signal, asker, service);
       if (!ran.ok) return err({ code: 'refused', reason: ran.error });
-      modules.get(ActivityModule).activity.action(plan, ran.value, clock.now(), person);
+      modules.get(ActivityModule).activity.action(plan, ran.value, clock.now(), asker.person);
       onChange();
       return ran;
     });
@@ -168,7 +168,7 @@ export class ActionsModule implements EngineModule {
       },
       holdersSince: (...asked) => holdersSince(modules.get(ActivityModule).activity.rows, ...asked),
       failures: () => modules.get(ActivityModule).failures,
-      runOn: (stream) => modules.get(RunsModule).holderOf(stream),
+      runOn: (...asked) => modules.get(RunsModule).holderOf(...asked),
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
@@ -186,10 +186,4 @@ export class ActionsModule implements EngineModule {
     this.#remembered?.stop();
     this.loaded?.stop();
   }
-}
-
-/** Who asks, if the service has admitted the page. */
-export interface Asker {
-  readonly person?: string;
-  readonly tenant?: ActingTenant;
 }

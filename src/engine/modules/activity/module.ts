@@ -1,11 +1,10 @@
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { FailureLedger } from '#domain/failures/ledger.ts';
 import type { Observation } from '#domain/replies/observation.ts';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { Activity } from './activity.ts';
 import { ClientActivity } from './client-activity.ts';
 import { EventReader } from './event-reader.ts';
-import { TenantActivity } from './tenant-activity.ts';
 
 /** The timeline, and the messages that consumers have given up on. */
 export class ActivityModule implements EngineModule {
@@ -33,21 +32,5 @@ export class ActivityModule implements EngineModule {
     this.activity.log.archive.expire(model.now);
     this.#reader.update();
     this.clients.see(model, this.context.collector.ownConnections);
-  }
-
-  forTenant({ account }: TenantContext): TopicSource {
-    const own = new TenantActivity(account);
-    const reader = new EventReader(this.activity.log, own);
-    return {
-      // Also while nobody watches, or the entries of other accounts could displace this one's unseen.
-      update: () => {
-        own.of(this.activity.rows);
-        reader.update();
-      },
-      topics: {
-        activity: (_, { history }) => reader.select(own.of(this.activity.rows), history),
-        advisoryCoverage: () => this.clients.coverage(account),
-      },
-    };
   }
 }

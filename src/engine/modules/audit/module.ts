@@ -1,7 +1,6 @@
 import { clusterKey } from '#engine/session/cluster-row.ts';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { Audit } from './audit.ts';
-import { tenantAudit } from './tenant-audit.ts';
 
 export class AuditModule implements EngineModule {
   readonly log: Audit;
@@ -12,8 +11,4 @@ export class AuditModule implements EngineModule {
   }
 
   readonly topics: TopicReaders = { audit: () => this.log.entries };
-
-  forTenant({ account }: TenantContext): TopicSource {
-    return { topics: { audit: () => tenantAudit(this.log.entries, account) } };
-  }
 }

@@ -10,7 +10,7 @@ import type { WatchedLink } from '#domain/cluster/balance/copies/copy-ledger.ts'
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { AccountImports } from '#domain/cluster/model/upstreams.ts';
 import { atMostOne, noRows } from '#engine/session/engine-view.ts';
-import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { UsageModule } from '#engine/modules/usage/module.ts';
 
 /** Imports change only with a reload or a new JWT (ms). */
@@ -41,14 +41,10 @@ export class BalancesModule implements EngineModule {
     const mayPoll = model.link === 'live' && this.context.collector.isVisible;
     copies.imports = this.#imports.read(model.now, mayPoll)?.value ?? copies.imports;
   }
-
-  forTenant(): TopicSource {
-    return { topics: balanceTopics(this.book) };
-  }
 }
 
 /** Only for streams of the model, which for a tenant are its own. */
-function balanceTopics(book: BalanceBook): TopicReaders {
+export function balanceTopics(book: BalanceBook): TopicReaders {
   const read = new Map<string, MessageBalance | null>();
   let { version } = book;
   let copiesRead = { version, byStream: new Map<StreamKey | undefined, ReadonlyMap<string, CopyBalance>>() };

@@ -8,7 +8,7 @@ import { ok } from '#lib/result.ts';
 import type { OpHandlers } from '#engine/serving/op-server.ts';
 import type { WatchedTopic } from '#engine/serving/watch-board.ts';
 import { atMostOne } from '#engine/session/engine-view.ts';
-import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { shownBy } from './shown.ts';
 
 /** Rows of the stream list that fill a tall screen. */
@@ -40,9 +40,5 @@ export class ClusterModule implements EngineModule {
 
   poll(watches: readonly WatchedTopic[]): void {
     this.context.collector.setDetails(shownBy(watches, this.context.model()));
-  }
-
-  forTenant(): TopicSource {
-    return { topics: this.topics };
   }
 }

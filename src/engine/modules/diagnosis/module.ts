@@ -34,9 +34,7 @@ import {
   isFramedTenant,
   type EngineModule,
   type ModuleContext,
-  type TenantContext,
   type TopicReaders,
-  type TopicSource,
 } from '#engine/session/module.ts';
 import type { StorageUser } from '#engine/storage/cluster-storage.ts';
 import type { ClusterDocuments } from '#engine/storage/document-store.ts';
@@ -49,7 +47,6 @@ import { LossBook } from './loss-book.ts';
 import { anonymousAttempts, readinessTopic } from './readiness-topic.ts';
 import { RememberedServers } from './remembered-servers.ts';
 import { ruleSourcesReader, type RuleSourcesReader } from './rule-sources.ts';
-import { TenantDiagnosis } from './tenant-diagnosis.ts';
 import { TriageBook } from './triage-book.ts';
 
 /** Runs the rules on each model, and groups their findings into incidents. */
@@ -167,10 +164,6 @@ export class DiagnosisModule implements EngineModule, StorageUser {
 
   async handOver(to: ClusterDocuments): Promise<void> {
     if (this.sources) await this.#losses.handOver(this.sources.model, to);
-  }
-
-  forTenant(tenant: TenantContext): TopicSource {
-    return new TenantDiagnosis(tenant, this, this.#deps.onError);
   }
 
   allSubjects(id: string): ReturnType<Diagnosis['allSubjects']> {

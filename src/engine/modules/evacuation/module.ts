@@ -1,6 +1,11 @@
-import { personOf, type EvacuationRequest, type EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import {
+  progressOf,
+  runIdOf,
+  type EvacuationRequest,
+  type EvacuationRun,
+} from '#domain/actions/evacuation/evacuation.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import type { RunStatus } from '#domain/runs/run.ts';
+import type { RunDriver } from '#domain/runs/run.ts';
 import { ok } from '#lib/result.ts';
 import type { OpHandlers } from '#engine/serving/op-server.ts';
 import { atMostOne } from '#engine/session/engine-view.ts';
@@ -12,8 +17,7 @@ import { RunsModule } from '#engine/modules/runs/module.ts';
 export class EvacuationModule implements EngineModule {
   /** Left unfinished when the service last stopped. Nothing drives it. */
   earlier: EvacuationRun | null = null;
-  /** The evacuation that is listed as a run. */
-  #listed: { run: EvacuationRun } | null = null;
+  #isListed = false;
   readonly #actions: ActionsModule;
 
   constructor(private readonly context: ModuleContext) {
@@ -34,27 +38,24 @@ export class EvacuationModule implements EngineModule {
     const { run } = this;
     if (run === null) return;
     this.context.modules.get(ActivityModule).activity.evacuation(run, now);
-    if (this.#listed?.run.startedAt === run.startedAt) this.#listed.run = run;
-    else this.#list((this.#listed = { run }));
+    if (run === this.earlier && !this.#isListed) this.#listEarlier(run);
   }
 
-  #list(listed: { readonly run: EvacuationRun }): void {
-    const { server, domain, pace, state, startedAt } = listed.run;
+  #listEarlier(run: EvacuationRun): void {
+    const { server, domain, state, startedAt } = run;
     const runs = this.context.modules.get(RunsModule);
     const task = { kind: 'evacuation', server } as const;
-    const person = personOf(state) ?? runs.find(task)?.person ?? null;
-    const ask = (request: EvacuationRequest) => async (by: string | undefined) => {
-      const answer = await this.#ask(request, by);
-      return answer.ok && answer.value === null;
-    };
-    runs.add(
-      { task, account: null, person, byTenant: false, startedAt },
-      {
-        status: () => statusOf(listed.run, this.context.model()),
-        pause: pace === 'paced' ? ask({ kind: 'pause' }) : undefined,
-        cancel: ask({ kind: 'cancel', server, domain }),
+    const shown = state.kind === 'stopped' ? 'stopped' : 'interrupted' in state ? 'interrupted' : 'paused';
+    const driver: RunDriver = {
+      status: () => ({ state: shown, progress: progressOf(run, this.context.model()) }),
+      cancel: async (by) => {
+        const answer = await this.#ask({ kind: 'cancel', server, domain }, by);
+        return answer.ok && answer.value === null;
       },
-    );
+    };
+    const person = runs.find(task)?.person ?? null;
+    runs.add({ task, account: null, person, byTenant: false, startedAt }, driver, runIdOf(run));
+    this.#isListed = true;
   }
 
   #ask(request: EvacuationRequest, person: string | undefined) {
@@ -64,11 +65,4 @@ export class EvacuationModule implements EngineModule {
       return ok(refusal);
     });
   }
-}
-
-function statusOf({ state, streams, server }: EvacuationRun, model: ClusterModel): RunStatus {
-  const left = streams.filter((key) => model.streams.get(key)?.replicas.some((one) => one.server === server));
-  const progress = { done: streams.length - left.length, of: streams.length };
-  if (state.kind === 'paused' && state.interrupted !== undefined) return { state: 'interrupted', progress };
-  return { state: state.kind === 'ended' ? 'done' : state.kind, progress };
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { accountId, consumerKey, consumerName } from '#domain/base/ids.ts';
-import { emptyFacts } from '#domain/cluster/facts/facts.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
 import { aConsumer, aFinding } from '#testing/incidents.ts';
 import { keyOf } from '#testing/trends.ts';
+import { findingRecordsOf } from '#engine/tenant/tenant-sources.ts';
 import type { TopicSource } from '#engine/session/module.ts';
 import { FindingRecordsModule } from './module.ts';
 
@@ -26,7 +26,7 @@ it('gives a tenant its own part of a finding, and none of the provider’s findi
   const read = ({ topics }: TopicSource, history: HistoryQuery) => [
     ...topics!.findingRecords!({} as never, { history })!.values(),
   ];
-  const tenant = module.forTenant({ account: accountId('APP'), facts: emptyFacts });
+  const tenant = findingRecordsOf(module.log, accountId('APP'));
 
   expect(read(module, {})).toMatchObject([{ count: 2 }, { count: 2 }]);
   expect(read(tenant, {})).toMatchObject([{ code: 'consumerUnavailable', count: 1, subjects: [own] }]);

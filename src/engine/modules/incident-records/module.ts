@@ -4,11 +4,8 @@ import { selectIncident } from '#domain/cluster/incidents/select.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
 import { oncePer } from '#lib/once-per.ts';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, TopicReaders, TopicSource } from '#engine/session/module.ts';
 import { Reads } from '#engine/session/reads.ts';
-import type { EventArchive } from '#engine/modules/activity/event-archive.ts';
-import { ActivityModule } from '#engine/modules/activity/module.ts';
-import { earlierOutages } from './earlier-outages.ts';
 
 const none: readonly IncidentRecord[] = [];
 
@@ -42,15 +39,7 @@ export class IncidentRecords implements TopicSource {
 }
 
 export class IncidentRecordsModule extends IncidentRecords implements EngineModule {
-  constructor(private readonly context: ModuleContext) {
+  constructor() {
     super();
-  }
-
-  /** An account has a model only while it is looked at. */
-  forTenant({ account }: TenantContext): TopicSource {
-    const { log } = this.context.modules.get(ActivityModule).activity;
-    const until = this.context.clock.now();
-    const earlier = oncePer<EventArchive, readonly IncidentRecord[]>(() => earlierOutages(log, account, until));
-    return new IncidentRecords(() => earlier(log.archive));
   }
 }

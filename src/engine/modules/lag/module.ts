@@ -7,7 +7,7 @@ import { readSeries, seriesVersion } from '#domain/cluster/lag/read.ts';
 import { lagByServer, type ServerLag } from '#domain/cluster/lag/server-lag.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { atMostOne } from '#engine/session/engine-view.ts';
-import type { EngineModule, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, TopicReaders } from '#engine/session/module.ts';
 
 /** Number of replicas whose history is charted at once. */
 const maxChartedReplicas = 5;
@@ -19,10 +19,6 @@ export class LagModule implements EngineModule {
 
   update(model: ClusterModel): void {
     this.history.observe(model);
-  }
-
-  forTenant(): TopicSource {
-    return new LagView(this.history, ({ streams }) => this.history.store.useOf(streams.keys()));
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Holder } from '#domain/actions/commands/command.ts';
 import { keepMapIdentity } from '#domain/base/equality.ts';
 import type { AccountId, StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
@@ -19,7 +20,7 @@ import { randomId } from '#lib/random-id.ts';
 import { ok } from '#lib/result.ts';
 import type { OpHandlers } from '#engine/serving/op-server.ts';
 import { atMostOne, noRows, type TopicRows } from '#engine/session/engine-view.ts';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 
 /** How long a run that is over stays listed (ms). */
 const listedFor: DurationMs = 3_600_000;
@@ -46,7 +47,7 @@ export class RunsModule implements EngineModule {
 
   constructor(private readonly context: Pick<ModuleContext, 'clock' | 'onChange' | 'onError'>) {}
 
-  readonly topics = this.#topicsOf((run) => run);
+  readonly topics = this.topicsOf((run) => run);
 
   readonly operations: Partial<OpHandlers> = {
     controlRun: async ({ id, kind, control }, { page }) => {
@@ -69,9 +70,10 @@ export class RunsModule implements EngineModule {
     return [...this.rows.values()].find((run) => phaseOfRun(run) !== 'over' && isSameTask(run.task, task));
   }
 
-  /** The run that has this stream to itself. */
-  holderOf(stream: StreamKey): Run | undefined {
-    const found = [...this.#entries].find(([, entry]) => heldBy(entry).includes(stream));
+  /** The run that has this stream to itself, other than the one that asks. */
+  holderOf(stream: StreamKey, asker?: Holder): Run | undefined {
+    const isOther = ({ driver }: Entry) => driver.holds !== asker?.holds;
+    const found = [...this.#entries].find(([, entry]) => isOther(entry) && heldBy(entry).includes(stream));
     return found && rowOf(...found);
   }
 
@@ -107,10 +109,8 @@ export class RunsModule implements EngineModule {
     return this.#restored.splice(0).flatMap((id) => this.rows.get(id) ?? []);
   }
 
-  /** A runner for this session, which is saved after each step. */
   runnerFor(kind: RunKind): Runner {
-    const save = () => this.save().then(() => true);
-    return new Runner({ save, ...kind }, { clock: this.context.clock, signal: this.#stopped.signal });
+    return new Runner(kind, { clock: this.context.clock, signal: this.#stopped.signal, saveRuns: () => this.save() });
   }
 
   /** Lists a run and starts it. Returns its id. */
@@ -155,11 +155,7 @@ export class RunsModule implements EngineModule {
     }
   }
 
-  forTenant({ account }: TenantContext): TopicSource {
-    return { topics: this.#topicsOf((run) => seenBy(account, run)) };
-  }
-
-  #topicsOf(show: (run: Run) => Run | null): TopicReaders {
+  topicsOf(show: (run: Run) => Run | null): TopicReaders {
     let known: TopicRows<Run> = noRows;
     const shown = () => {
       const runs = [...this.rows.values()].flatMap((run) => show(run) ?? []);
@@ -186,7 +182,7 @@ function rowOf(id: string, { head, driver, closedAs }: Entry): Run {
 }
 
 /** A tenant sees what the provider does to its account alone, but not who does it, and cannot stop it. */
-function seenBy(account: AccountId, run: Run): Run | null {
+export function seenBy(account: AccountId, run: Run): Run | null {
   if (run.account !== account) return null;
   return run.byTenant ? run : { ...run, person: null, controls: [] };
 }

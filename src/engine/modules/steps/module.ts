@@ -1,4 +1,5 @@
 import type { RunStart } from '#contract/features/runs.ts';
+import type { Asker } from '#domain/actions/commands/command.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import { bulkCommand } from '#domain/actions/bulk/bulk.ts';
 import type { AnyStep } from '#domain/actions/steps/run-steps.ts';
@@ -8,7 +9,7 @@ import type { OpError } from '#domain/session/access/errors.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { notAvailable, type OpHandlers } from '#engine/serving/op-server.ts';
 import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
-import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { Sequence } from './sequence.ts';
 

@@ -1,5 +1,6 @@
 import { runSteps, type AnyStep, type SequencePort, type StopReason } from '#domain/actions/steps/run-steps.ts';
-import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { Asker, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isNotResponding } from '#domain/cluster/model/presence.ts';
@@ -10,7 +11,7 @@ import { RunsModule } from '#engine/modules/runs/module.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
-import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { MaintenanceModule } from '#engine/modules/maintenance/module.ts';
 
 /** Delay before rechecking a state that one slow poll may have caused (ms). */
@@ -20,11 +21,12 @@ const recheckDelay: DurationMs = 500;
 export class Sequence {
   readonly runner: Runner;
   readonly #steps: RunStep[];
+  readonly #asker: Asker;
   #index = 0;
 
   constructor(
     private readonly context: ModuleContext,
-    private readonly asker: Asker,
+    asker: Asker,
     steps: readonly AnyStep[],
   ) {
     this.#steps = steps.map(({ command }) => ({ command, state: { kind: 'waiting' } }));
@@ -32,8 +34,14 @@ export class Sequence {
       step: () => this.#run(steps),
       steps: () => this.#steps,
       progress: () => ({ done: this.#steps.filter(({ state }) => isStepDone(state)).length, of: steps.length }),
+      holds: () => {
+        const step = this.#steps[this.#index];
+        const stream = step?.state.kind === 'running' && step.outcome ? streamOf(step.command) : null;
+        return stream === null ? [] : [stream];
+      },
       canPause: true,
     });
+    this.#asker = { run: this.runner, ...asker };
   }
 
   async #run(steps: readonly AnyStep[]): Promise<StepOutcome> {
@@ -41,8 +49,7 @@ export class Sequence {
     const actions = modules.get(ActionsModule);
     const absent = this.#unresponsive();
     const port: SequencePort = {
-      plan: (command) =>
-        actions.use(async (commands) => ok(commands.checkStep(await commands.plan(command, this.asker.tenant)))),
+      plan: (command) => actions.use(async (commands) => ok(await commands.plan(command, this.#asker))),
       run: (plan) => this.#send(actions, plan, absent),
       pause: () => sleep(clock, recheckDelay),
       alarm: () => this.#alarm(absent),
@@ -58,16 +65,16 @@ export class Sequence {
   }
 
   async #send(actions: ActionsModule, plan: Plan, absent: readonly ServerName[]): Promise<Result<Outcome, OpError>> {
-    if (this.asker.tenant?.admit?.() === false) return err({ code: 'tooMany' });
+    if (this.#asker.tenant?.admit?.() === false) return err({ code: 'tooMany' });
     this.#change({ outcome: 'pending' });
     this.context.onChange();
     // After a crash, the service then knows which step was under way.
     await this.context.modules.get(RunsModule).save();
-    const ran = await actions.run(plan, { signal: new AbortController().signal, sent: () => undefined }, this.asker);
+    const ran = await actions.run(plan, { signal: new AbortController().signal, sent: () => undefined }, this.#asker);
     this.#change({ outcome: ran.ok ? ran.value.kind : 'aborted' });
     if (!ran.ok) return ran;
     const isCalledOff = () => this.runner.state === 'cancelling' || this.#outage(absent) !== null;
-    return actions.use(async (commands) => ok(await commands.finishStep(plan, ran.value, isCalledOff, this.asker)));
+    return actions.use(async (commands) => ok(await commands.finishStep(plan, ran.value, isCalledOff, this.#asker)));
   }
 
   #alarm(absent: readonly ServerName[]): StopReason | null {
@@ -85,7 +92,7 @@ export class Sequence {
   }
 
   #unresponsive(): readonly ServerName[] {
-    const servers = (this.asker.tenant ?? this.context).model()?.servers.values() ?? [];
+    const servers = (this.#asker.tenant ?? this.context).model()?.servers.values() ?? [];
     return [...servers].flatMap(({ name, presence }) => (isNotResponding(presence) ? [name] : []));
   }
 

@@ -1,8 +1,7 @@
-import type { BalanceBook } from '#domain/cluster/balance/book.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { TrendHistory } from '#domain/cluster/trends/history.ts';
 import type { WatchedTopic } from '#engine/serving/watch-board.ts';
-import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '#engine/session/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
 import { TenantTrends } from './tenant-trends.ts';
 import { TrendView } from './trend-view.ts';
@@ -10,14 +9,14 @@ import { TrendView } from './trend-view.ts';
 export class TrendsModule implements EngineModule {
   readonly history: TrendHistory;
   readonly topics: TopicReaders;
-  readonly #balances: BalanceBook;
   readonly #view: TrendView;
 
   constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector' | 'modules' | 'engine'>) {
     this.history = new TrendHistory(context.engine.history !== null);
-    this.#balances = context.modules.get(BalancesModule).book;
+    const balances = context.modules.get(BalancesModule).book;
     const account = context.tenancy?.account.id;
-    this.#view = account === undefined ? new TrendView(this.history, this.#balances) : this.forTenant({ account });
+    this.#view =
+      account === undefined ? new TrendView(this.history, balances) : new TenantTrends(this.history, balances, account);
     this.topics = this.#view.topics;
   }
 
@@ -30,9 +29,5 @@ export class TrendsModule implements EngineModule {
     this.context.collector.setConsumerList(
       watches.some(({ topic, filter }) => topic === 'consumerList' && !filter.stream),
     );
-  }
-
-  forTenant({ account }: Pick<TenantContext, 'account'>): TrendView {
-    return new TenantTrends(this.history, this.#balances, account);
   }
 }

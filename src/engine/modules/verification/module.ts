@@ -1,9 +1,11 @@
 import type { RunStart } from '#contract/features/runs.ts';
+import type { Asker } from '#domain/actions/commands/command.ts';
 import { keepMapIdentity } from '#domain/base/equality.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { isOfStream } from '#domain/cluster/verification/comparison.ts';
 import { phaseOfRun } from '#domain/runs/run.ts';
+import type { Runner } from '#domain/runs/runner.ts';
 import {
   defaultReadRate,
   isUnderWay,
@@ -14,8 +16,8 @@ import {
 import { err, ok } from '#lib/result.ts';
 import type { OpHandlers } from '#engine/serving/op-server.ts';
 import { atMostOne, noRows, type TopicRows } from '#engine/session/engine-view.ts';
-import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '#engine/session/module.ts';
-import { ActionsModule, type Asker } from '#engine/modules/actions/module.ts';
+import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { ComparisonsModule } from '#engine/modules/comparisons/module.ts';
 import { stepDownsOf } from './step-down.ts';
@@ -37,7 +39,7 @@ export class VerificationModule implements EngineModule {
 
   constructor(private readonly context: ModuleContext) {}
 
-  readonly topics = this.#topics();
+  readonly topics = this.newTopics();
 
   readonly operations: Partial<OpHandlers> = {
     verifyReplicas: ({ streams, movesLeaders, resumes }, { page }) => {
@@ -50,11 +52,6 @@ export class VerificationModule implements EngineModule {
   update({ streams }: ClusterModel): void {
     for (const [key, attempt] of this.#attempts)
       if (!streams.has(key) && !isUnderWay(attempt)) this.#attempts.delete(key);
-  }
-
-  /** Only the streams of the tenant's model have rows. */
-  forTenant(): TopicSource {
-    return { topics: this.#topics() };
   }
 
   async verify(stream: StreamKey, options: VerifyOptions): Promise<StreamVerification> {
@@ -102,15 +99,15 @@ export class VerificationModule implements EngineModule {
     if (earlier?.task.kind === task.kind && phaseOfRun(earlier) === 'idle') runs.replace(earlier.id);
 
     let done = 0;
-    const runner = runs.runnerFor({
+    const runner: Runner = runs.runnerFor({
       step: async (signal) => {
-        await runs.save();
         const stream = streams[done];
-        if (stream) await this.verify(stream, { ...asker, movesLeaders, signal, rate: defaultReadRate });
+        if (stream) await this.verify(stream, { ...asker, run: runner, movesLeaders, signal, rate: defaultReadRate });
         if (stream && !signal.aborted) done += 1;
         return done < streams.length ? 'more' : 'done';
       },
       progress: () => ({ done, of: streams.length }),
+      holds: () => (movesLeaders ? streams.slice(done, done + 1) : []),
       onStart: () => {
         for (const stream of streams) this.#attempts.set(stream, { kind: 'waiting' });
         return () => streams.slice(done).forEach((stream) => this.#attempts.set(stream, cancelled));
@@ -125,7 +122,8 @@ export class VerificationModule implements EngineModule {
     return { stream, comparison, attempt: this.#attempts.get(stream) ?? null };
   }
 
-  #topics(): TopicReaders {
+  /** Only the streams of the reader's model have rows. */
+  newTopics(): TopicReaders {
     let rows: TopicRows<StreamVerification> = noRows;
     return {
       verifications: (model, { stream }) => {

@@ -1,8 +1,8 @@
 import { allServersSupport } from '#domain/actions/commands/action.ts';
+import type { Asker } from '#domain/actions/commands/command.ts';
 import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import type { ServerName, StreamKey } from '#domain/base/ids.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
-import type { Asker } from '#engine/modules/actions/module.ts';
 import { Sequence } from '#engine/modules/steps/sequence.ts';
 
 /** Each is an ordinary action, with its checks and its audit entry. */

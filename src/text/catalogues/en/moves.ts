@@ -10,11 +10,6 @@ export default {
     leftOut_other: '{{count}} streams are left out, because moving them could lose messages',
     anyTool:
       'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
-    newReplica:
-      'With Interest retention, the new replica can miss messages. If Conclave reports that, repair the stream.',
-    restart: 'If one of the stream’s servers crashes in the next minute, verify the replicas afterwards.',
-    overLimit:
-      'The stream holds more than this limit. Bring it within the limit before you add, move or rebuild a replica, which would lack the newest messages.',
   },
   obstacle: {
     lead: 'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here.',

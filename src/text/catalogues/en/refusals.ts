@@ -26,6 +26,8 @@ export default {
     'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or add replicas first.',
   interestAtRisk:
     'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs nats-server 2.10.9 or newer, access to the account, half of the stream’s limits on messages and bytes free, and room in them for its recent messages, no limit for each subject, and an edit that changes nothing else. With three or more replicas, a follower can move without that, so let the leader step down first. Otherwise, sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
+  overLimit:
+    'The stream holds more than its limits, so a new replica would lack the newest messages. Raise the limits, or purge the stream down to them.',
   needsBackup:
     'On these versions of nats-server, a crash during this change can lose the stream’s messages. Make the change from the stream’s own page, where Conclave backs it up first.',
   backupNeedsConnection:
@@ -126,7 +128,8 @@ export default {
     'The consumers could not be read, and the servers may take this removal for an ack of their earlier messages. Try again when all consumers respond.',
   upstreamAtRisk:
     'A server may run nats-server 2.11 or 2.12, where a new mirror or source can empty a replica of an upstream with Interest retention. Give the upstream Limits retention first, or upgrade all servers to 2.14.',
-  heldByRun: 'A run is working on this stream. Until it is over or cancelled, you can only raise the stream’s limits.',
+  heldByRun:
+    'A run is working on this stream. Wait until it is over, or cancel it. You can still raise the stream’s limits.',
   streamReplaced:
     'The stream has been created again, or has started again, since your review. Review the action again.',
   removesMessages: 'The change would now delete more messages than your review showed. Review the action again.',
