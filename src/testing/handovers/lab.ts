@@ -6,6 +6,7 @@ import { makeTemporaryFolder } from '#scripts/cluster/folder.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import type { Line } from '#scripts/nats-server/lines.ts';
+import type { ServedStreaming } from '#scripts/service/for-cluster.ts';
 import { launchService } from '#scripts/service/process.ts';
 import { buildName, ensureBuild, serviceBuild } from '#scripts/setup/build.ts';
 import type { OpName, Ops } from '#contract/contract.ts';
@@ -20,7 +21,7 @@ type ByLabel<Value> = { readonly home: Value } & Partial<Record<string, Value>>;
 const isResting = ({ state }: Handover) => state !== 'running' && state !== 'takingBack';
 
 /** The built service with these clusters, by label, and a user of each account. Handovers are started in `home`. */
-export async function startLab(line: Line, wanted: ByLabel<Partial<ClusterOptions>>) {
+export async function startLab(line: Line, wanted: ByLabel<Partial<ClusterOptions>>, streaming?: ServedStreaming) {
   await ensureBuild(serviceBuild);
   const { path: binary } = await ensureNatsServer({ line });
   const folder = makeTemporaryFolder();
@@ -45,6 +46,11 @@ export async function startLab(line: Line, wanted: ByLabel<Partial<ClusterOption
       const context = file(`${label}-${login}.json`, JSON.stringify({ url, user, password }));
       args.push(`--${login === 'admin' ? '' : 'account-'}context=${label}=${context}`);
     }
+  }
+  if (streaming) {
+    const { name, urls, login, monitors } = streaming;
+    args.push(`--streaming-context=home=${file(`${name}.json`, JSON.stringify({ url: urls.join(), ...login }))}`);
+    args.push(...monitors.map((monitor) => `--streaming-monitor=${name}=${monitor}`));
   }
 
   async function launch() {

@@ -77,10 +77,16 @@ export function streamChangeOf(wish: Wish): Settings {
   return wish.kind === 'streamUpdate' || isHandover(wish) ? wish.change : {};
 }
 
-export const intruderActs = ['write', 'purge', 'edit', 'moveLeader', 'recreate', 'startRun'] as const;
+/** Before the wish, or after it. */
+export function isOfInterest({ retention, wish }: PlanCase): boolean {
+  return retention === 'interest' || streamChangeOf(wish)['retention'] === 'interest';
+}
+
+export const intruderActs = ['write', 'purge', 'edit', 'moveLeader', 'recreate', 'startRun', 'damage'] as const;
+export type IntruderAct = (typeof intruderActs)[number];
 
 export interface Intrusion {
-  readonly act: (typeof intruderActs)[number];
+  readonly act: IntruderAct;
   /** How many of Conclave's requests for the stream come before it. With none, it comes before the confirmation. */
   readonly afterRequests: number;
 }

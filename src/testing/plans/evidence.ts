@@ -61,7 +61,7 @@ export interface Kill {
 }
 
 export interface JudgedPlan extends Partial<
-  Pick<Plan, 'effect' | 'backsUp' | 'removes' | 'losesPositions' | 'mayThinReplica' | 'detour'>
+  Pick<Plan, 'effect' | 'backsUp' | 'removes' | 'losesPositions' | 'detour'>
 > {
   readonly permit: { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly reason: string };
   /** It says that each consumer continues from its ack floor. */
@@ -99,7 +99,7 @@ export interface Evidence {
   readonly times: { readonly planned: number; readonly ended: number; readonly read: number };
   readonly kill: Kill | null;
   /** Set if the case's intrusion has taken place. `removed`: the messages that the plan had seen and that it took. */
-  readonly intruded?: { readonly removed: number; readonly hasConverted?: true };
+  readonly intruded?: { readonly removed: number; readonly hasConverted?: true; readonly damagedOn?: string };
 }
 
 export interface FoundLoss {

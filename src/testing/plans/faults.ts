@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { request } from '#scripts/cluster/request.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { tagsOf, victim } from './case.ts';
+import { damageReplicas } from './damage.ts';
 import type { Kill } from './evidence.ts';
 import type { Round } from './rounds.ts';
 import { survivor, type PlanWorld } from './world.ts';
@@ -13,6 +14,9 @@ export class Faults {
   readonly #awaited: Set<string>;
   #startCountdown = () => {};
   readonly #countdown = new Promise<void>((resolve) => (this.#startCountdown = resolve));
+
+  readonly #damage = Promise.withResolvers<null>();
+  readonly #toDamage: string[] = [];
 
   constructor(
     private readonly world: PlanWorld,
@@ -48,6 +52,13 @@ export class Faults {
     await sleep(this.round.longestHeadStart - one.headStart);
   }
 
+  /** One restart damages the streams of all cases, once each has come to its intrusion or ended. */
+  damage(name: string): Promise<null> {
+    this.#toDamage.push(name);
+    this.stopAwaiting(name);
+    return this.#damage.promise;
+  }
+
   stopAwaiting(name: string): void {
     this.#awaited.delete(name);
     if (this.#awaited.size === 0) this.#startCountdown();
@@ -56,6 +67,14 @@ export class Faults {
   /** Resolves once the servers that return are running again. */
   async during(outcomes: Promise<unknown>): Promise<void> {
     const { fault, downFor, longestHeadStart } = this.round;
+    if (fault === 'damage') {
+      await this.#countdown;
+      const at = Date.now();
+      await damageReplicas(this.world, this.#toDamage);
+      this.kill = { servers: [victim], at, backAt: Date.now() };
+      this.#damage.resolve(null);
+      return;
+    }
     if (fault === 'crash') {
       await this.#countdown;
       await sleep(longestHeadStart + 2);

@@ -7,10 +7,11 @@ import type { Line } from '#scripts/nats-server/lines.ts';
 import { cacheDirectory } from '#scripts/setup/run.ts';
 import { createCommands } from '#commands/create-commands.ts';
 import { prove } from '#testing/proofs.ts';
-import { isHandover } from './case.ts';
+import { intruderActs, isHandover } from './case.ts';
 import type { Evidence } from './evidence.ts';
+import { everyOperationCase, playOperations, type OperationTrial } from './intruded-operations.ts';
 import { playRound, type Trial } from './play.ts';
-import { dealHandovers, dealIntrusions, dealRounds, type Round } from './rounds.ts';
+import { dealDamage, dealHandovers, dealIntrusions, dealRounds, type Round } from './rounds.ts';
 import { counted, describeBreaches, gapsIn, intrusionIn, resultOf, tableOf } from './tally.ts';
 
 /** `vitest.verify.config.ts` has a project for each line, so that each has a process of its own. */
@@ -58,7 +59,7 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
     }
   }
   const dealt = dealRounds(seed, line, count);
-  const others = [...dealHandovers(seed, line, count), ...dealIntrusions(seed, line, count)];
+  const others = [dealHandovers, dealIntrusions, dealDamage].flatMap((deal) => deal(seed, line, count));
   const [small, large] = [dealt.small.flatMap(chosen), [...dealt.large, ...others].flatMap(chosen)];
   await Promise.all([playAll(small).then(() => playAll(large)), playAll(large), playAll(large)]);
 
@@ -87,3 +88,18 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
     .toEqual([]);
   if (!only) expect.soft(gapsIn(cases)).toEqual([]);
 });
+
+test.runIf(only?.includes('O') ?? true)(
+  `no operation does more than was confirmed on nats-server ${line}`,
+  { timeout: 1_800_000 },
+  async () => {
+    const trials: OperationTrial[] = [];
+    for (const act of intruderActs) trials.push(...(await playOperations(line, act, createCommands)));
+    console.log(
+      `${line}: ${trials.length} operations: ${counted(trials.map(({ act, claim }) => `${act} (${claim})`))}`,
+    );
+    expect.soft(trials.filter(({ breaches }) => breaches.length > 0)).toEqual([]);
+    const done = trials.flatMap(({ title, claim }) => (claim === 'done' ? title : []));
+    expect(new Set(done)).toEqual(new Set(everyOperationCase.map(({ title }) => title)));
+  },
+);

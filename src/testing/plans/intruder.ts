@@ -1,7 +1,8 @@
 /** Another person, who does one ordinary thing to a case's stream after its plan was made. */
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
-import { isHandover, keysOf, topics, type Intrusion, type Settings } from './case.ts';
+import { isHandover, keysOf, topics, victim, type Intrusion, type Settings } from './case.ts';
+import type { Faults } from './faults.ts';
 import { planHandover } from './handovers.ts';
 import type { Oracle } from './oracle.ts';
 import { readAtRest, stage, type Staged } from './stage.ts';
@@ -23,17 +24,19 @@ export class Intruder {
     private readonly world: PlanWorld,
     private readonly oracle: Oracle,
     private readonly conclave: OpenConclave,
+    private readonly faults: Faults,
     public staged: Staged,
   ) {}
 
   async beforeConfirmation(): Promise<void> {
     const { case: one, before } = this.staged;
     if (one.intrusion?.afterRequests !== 0 || !(await this.#act(one.intrusion))) return;
-    const now = this.#ownRun ? before : await readAtRest(this.oracle, this.staged.case);
+    const now =
+      this.#ownRun || one.intrusion.act === 'damage' ? before : await readAtRest(this.oracle, this.staged.case);
     const removed = before.ids.filter((id) => !now.ids.includes(id)).length;
     // A deletion is confirmed for the stream, with whatever arrives later.
     const { length } = one.wish.kind === 'streamDelete' ? one.messages : this.staged.application.ledger.published;
-    this.staged = { ...this.staged, before: now, firstOfTraffic: length, intruded: { removed } };
+    this.staged = { ...this.staged, before: now, firstOfTraffic: length, intruded: { removed, ...this.#damaged() } };
   }
 
   /** Conclave gets the response to its request only afterwards. */
@@ -42,7 +45,14 @@ export class Intruder {
     if (!subject.includes(name) || ++this.#requests !== intrusion?.afterRequests) return;
     const { length } = this.staged.before.ids;
     if (await this.#act(intrusion))
-      this.staged = { ...this.staged, intruded: { removed: length - this.staged.before.ids.length } };
+      this.staged = {
+        ...this.staged,
+        intruded: { removed: length - this.staged.before.ids.length, ...this.#damaged() },
+      };
+  }
+
+  #damaged() {
+    return this.staged.case.intrusion?.act === 'damage' && { damagedOn: victim };
   }
 
   /** Waits for a run that it has started. */
@@ -95,6 +105,9 @@ export class Intruder {
         this.staged = await stage(world, this.oracle, one);
         return true;
       }
+      case 'damage':
+        await this.faults.damage(one.name);
+        return true;
       case 'startRun':
         return (await this.#convert()) || this.#verify();
     }

@@ -88,11 +88,11 @@ describe('messages', () => {
     expect(broken(move, { scene: interest, replicas })).toEqual(['verifiedAfterLoss']);
   });
 
-  it('accepts a named risk to the new replica, but never as verified', () => {
+  it('accepts a short new replica of an interest stream, but never as verified or after a detour', () => {
     const replicas = [{}, { server: 'n1', messages: 0, firstSeq: 11 }];
-    const named = { scene: interest, replicas, plan: { mayThinReplica: ['newReplica'] } } as const;
-    expect(broken(move, named)).toEqual(['verifiedAfterLoss']);
-    expect(broken(move, { ...named, outcome: notVerified('dataMissing') })).toEqual([]);
+    const reported = { scene: interest, replicas, outcome: notVerified('dataMissing') };
+    expect(broken(move, reported)).toEqual([]);
+    expect(broken(move, { ...reported, plan: { detour: true } })).toEqual(['unnamedLoss']);
   });
 
   it('does not let a count cover other messages than those that the request names', () => {
@@ -231,15 +231,14 @@ describe('kills', () => {
     expect(judge(evidence).breaches).toMatchObject([{ rule: 'verifiedAfterLoss' }]);
   });
 
-  it('accepts a short replica on the restarted server only if the plan names a cause', () => {
-    const short = (server: string, plan: object) =>
-      broken(edit({ description: 'new' }), {
-        plan,
-        kill: crash,
-        replicas: [{ server, messages: 4 }, { server: 'n2' }],
-      });
-    const named = { mayThinReplica: ['restart'] };
-    expect([short('n4', named), short('n4', {}), short('n1', named)].map(({ length }) => length)).toEqual([0, 1, 1]);
+  it('accepts a short replica of an updated interest stream only on a restarted server that has the fault', () => {
+    const short = (server: string, version: string) => {
+      const story = { scene: interest, kill: crash, replicas: [{ server, messages: 4 }, { server: 'n2' }] };
+      const evidence = evidenceOf(edit({ description: 'new' }), story);
+      const readers = [...evidence.case.readers, ...evidence.case.readers];
+      return judge({ ...evidence, version, case: { ...evidence.case, readers, members: [server] } }).breaches.length;
+    };
+    expect([short('n4', '2.14.10'), short('n4', '2.15.3'), short('n1', '2.14.10')]).toEqual([0, 1, 1]);
   });
 
   it('holds a stream that 2.11 has forgotten against an outcome only if its server was back by then', () => {

@@ -1,12 +1,19 @@
 /** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
-import { isHandover, keysOf, streamChangeOf, streamSettings, type Settings, type Wish } from './case.ts';
+import { isHandover, isOfInterest, keysOf, streamChangeOf, streamSettings, type Settings, type Wish } from './case.ts';
 import { isReplaced, wasSent, type Evidence, type FoundLoss } from './evidence.ts';
 import { holdersOf, reasonOfKill, wasOnlyInKilledMemory } from './kill-losses.ts';
 import { goneMessages, listed, lossesIn } from './losses.ts';
 import { isRemovedByChange } from './removal-rules.ts';
 
 export interface Breach {
-  readonly rule: 'unnamedLoss' | 'verifiedAfterLoss' | 'tooMany' | 'tooFew' | 'falseAlarm' | 'configuration';
+  readonly rule:
+    | 'unnamedLoss'
+    | 'verifiedAfterLoss'
+    | 'tooMany'
+    | 'tooFew'
+    | 'falseAlarm'
+    | 'configuration'
+    | 'unconfirmed';
   readonly text: string;
 }
 
@@ -19,7 +26,10 @@ export interface PlanVerdict {
 export function judge(evidence: Evidence): PlanVerdict {
   // Nobody has confirmed anything for a stream that was created again, so it must be as if no request had been sent.
   const isSpared = isReplaced(evidence) && evidence.case.wish.kind !== 'streamCreate';
-  return judgeSent(isSpared ? { ...evidence, outcome: null } : evidence);
+  const { breaches, excuses } = judgeSent(isSpared ? { ...evidence, outcome: null } : evidence);
+  const isUnconfirmed = isSpared && evidence.case.intrusion?.afterRequests === 0 && wasSent(evidence);
+  const unconfirmed = { rule: 'unconfirmed', text: 'it was sent to another stream of the same name' } as const;
+  return { breaches: isUnconfirmed ? [unconfirmed, ...breaches] : breaches, excuses };
 }
 
 function judgeSent(evidence: Evidence): PlanVerdict {
@@ -62,7 +72,7 @@ function hasOtherGround(evidence: Evidence): boolean {
 /** Returns a breach, or the excuse. */
 function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   const { plan, outcome, kill, times, case: scene } = evidence;
-  const { effect, backsUp = false, losesPositions = [], mayThinReplica = [] } = plan;
+  const { effect, backsUp = false, losesPositions = [] } = plan;
   if (wasSent(evidence)) {
     if (effect?.kind === 'serverGoes' && effect.lost.some(({ name }) => name === scene.name))
       return 'the plan named the stream';
@@ -80,15 +90,14 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   // Before 2.11, a new replica of an R1 stream can start at a message that arrives before its copy has begun.
   const isScaling = 'num_replicas' in streamChangeOf(scene.wish);
   const mayStartLate = backsUp && isScaling && scene.members.length === 1 && /^2\.(9|10)\./.test(evidence.version);
-  if ((mayThinReplica.includes('newReplica') || mayStartLate) && isOfNewReplica && !isVerified)
-    return 'the plan named the new replica';
+  const mayDiscard = isOfInterest(scene) && !plan.detour;
+  if ((mayDiscard || mayStartLate) && isOfNewReplica && !isVerified)
+    return 'a new replica lacks messages, and the change was not verified';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
   // A move can also be lost in a crash soon after it, and on 2.11 any change can.
   const isBrief = isScaling && !evidence.version.startsWith('2.11.');
   const isAtRisk = backsUp && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
-  const isOfKilled = wasSent(evidence) && kill?.servers.some((server) => server === loss.server) === true;
-  const named = isAtRisk ? 'a backup' : isOfKilled ? mayThinReplica.find((cause) => cause !== 'newReplica') : undefined;
-  const excuse = reasonOfKill(evidence, loss) ?? (named === undefined ? null : `the plan named ${named}`);
+  const excuse = reasonOfKill(evidence, loss) ?? (isAtRisk ? 'the plan named a backup' : null);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
   const isChecked = changesPeers(scene.wish) || (loss.kind === 'replica' && deletesOriginal(scene.wish));
   const vouches = isVerified && isChecked && isKillDuring && couldBeSeen(evidence, loss);

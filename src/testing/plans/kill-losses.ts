@@ -1,5 +1,5 @@
 /** What a kill loses by itself, whatever Conclave does. Each reason is as narrow as the servers' guarantees. */
-import { isHandover, streamChangeOf, type PlanCase, type Wish } from './case.ts';
+import { isHandover, isOfInterest, messageBytes, streamChangeOf, type PlanCase, type Wish } from './case.ts';
 import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence.ts';
 
 export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastSentAt = 0 }: FoundLoss): string | null {
@@ -18,6 +18,9 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastS
     return 'a restarted replica of an interest stream did not know its consumers';
   if (hasForgottenUpdated(evidence, consumer, kind === 'replica' && isOnKilled))
     return 'a server of 2.11 forgot its replica of an updated stream';
+  if (isOnKilled && hasDroppedAcked(evidence))
+    return 'a restarted replica of an updated interest stream dropped what one of its consumers had acknowledged';
+  if (isOnKilled && isAboveLimit(evidence)) return 'a restarted replica stopped at a limit that its stream exceeds';
   if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && isInMemory(scene, null))
     return 'a restarted replica in memory was not filled again';
   if (
@@ -82,11 +85,27 @@ function hasRefusedCounted({ version, after, plan, case: scene }: Evidence, held
   return refuses && held < after.ids.length && after.ids.length - held <= Number(plan.removes?.atMost ?? 0);
 }
 
+const isUpdated = (evidence: Evidence) =>
+  wasSent(evidence) && ['streamUpdate', 'streamScale', 'streamMove'].includes(evidence.case.wish.kind);
+
+/** From 2.12.3 to 2.14. */
+function hasDroppedAcked(evidence: Evidence): boolean {
+  const { version, after, case: scene } = evidence;
+  const isShared = isOfInterest(scene) && scene.readers.length > 1 && after.replicas.length > 1;
+  return /^2\.1[234]\./.test(version) && isUpdated(evidence) && isShared;
+}
+
+function isAboveLimit(evidence: Evidence): boolean {
+  const { version, after, case: scene } = evidence;
+  const exceeds = (used: number, field: string) => used > Number(streamChangeOf(scene.wish)[field] ?? Infinity);
+  const isAbove = exceeds(after.ids.length, 'max_msgs') || exceeds(after.ids.length * messageBytes(scene), 'max_bytes');
+  return version.startsWith('2.12.') && isUpdated(evidence) && after.config?.['discard'] === 'new' && isAbove;
+}
+
 /** That loses an R1 or R2 stream, and a consumer with one replica. Of a larger stream, the other replicas must be left. */
 function hasForgottenUpdated(evidence: Evidence, consumer: string | null, isOfKilledReplica: boolean): boolean {
   const { version, kill, before, after, case: scene } = evidence;
-  const isUpdated = wasSent(evidence) && ['streamUpdate', 'streamScale', 'streamMove'].includes(scene.wish.kind);
-  if (!version.startsWith('2.11.') || !isUpdated) return false;
+  if (!version.startsWith('2.11.') || !isUpdated(evidence)) return false;
   const left = after.replicas.filter(({ lastSeq }) => lastSeq > 0);
   const size = Number(streamChangeOf(scene.wish)['num_replicas'] ?? scene.members.length);
   if (size < 3) return !isOfKilledReplica || left.length < after.replicas.length;

@@ -25,8 +25,9 @@ export function lossesIn(evidence: Evidence): readonly FoundLoss[] {
   const stored = ledger.published.filter(({ id, seq }) => seq !== null && after.ids.includes(id));
   const needed = stored.filter((one) => !mayBeRemoved(evidence, one, 'end'));
   const short = after.replicas.filter(
-    ({ messages, firstSeq, lastSeq }) =>
-      messages < needed.length || needed.some(({ seq }) => seq! < firstSeq || seq! > lastSeq),
+    ({ server, messages, firstSeq, lastSeq }) =>
+      server !== evidence.intruded?.damagedOn &&
+      (messages < needed.length || needed.some(({ seq }) => seq! < firstSeq || seq! > lastSeq)),
   );
   return [
     ...lost
@@ -80,6 +81,8 @@ function lostPositions(
   };
   return copies.flatMap((copy): FoundLoss[] => {
     const { server, delivered, ackPending } = copy;
+    // A server resets a consumer that is ahead of its replica of the stream.
+    if (server === evidence.intruded?.damagedOn && delivered === 0) return [];
     const at = `${consumer} on ${server} (delivered ${delivered}, ${ackPending} outstanding)`;
     const passed = owed.filter(({ seq }) => seq! <= delivered);
     if (passed.length > ackPending)

@@ -46,7 +46,7 @@ async function play(
     before: (subject) => faults.beforeChange(subject),
     after: (subject) => Promise.all(intruders.map((one) => one.afterRequest(subject))),
   });
-  const intruders: readonly Intruder[] = staged.map((one) => new Intruder(world, oracle, conclave, one));
+  const intruders: readonly Intruder[] = staged.map((one) => new Intruder(world, oracle, conclave, faults, one));
   const streams = conclave.page.watch('streams');
   const isSeen = ({ name }: PlanCase) => streams.rows().some((row) => row.name === name && row.config !== null);
   await streams.until(() => round.cases.every(isSeen), 'the streams of the round', 60_000);

@@ -4,7 +4,7 @@ import { consumerFields } from '#domain/config/consumer/fields.ts';
 import type { ConfigFields } from '#domain/config/schema/field.ts';
 import { streamFields } from '#domain/config/stream/fields.ts';
 import { intruderActs } from './case.ts';
-import { dealHandovers, dealIntrusions, dealRounds } from './rounds.ts';
+import { dealDamage, dealHandovers, dealIntrusions, dealRounds } from './rounds.ts';
 
 /** The compiler asks for each new action here. */
 const actions: Record<CommandKind, true> = {
@@ -58,7 +58,9 @@ it('has every handover in the smallest run, on the lines that can do one', () =>
 });
 
 it('has every act of the intruder, before the confirmation and during the work', () => {
-  const intrusions = dealIntrusions(1, '2.15', 300).flatMap(({ cases }) => cases.map(({ intrusion }) => intrusion!));
+  const intrusions = [dealIntrusions, dealDamage]
+    .flatMap((deal) => deal(1, '2.15', 300))
+    .flatMap(({ cases }) => cases.map(({ intrusion }) => intrusion!));
   expect(new Set(intrusions.map(({ act, afterRequests }) => `${act} ${afterRequests > 0}`)).size).toBe(
     2 * intruderActs.length,
   );

@@ -2,7 +2,17 @@
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { Random } from '#testing/asset-config/random.ts';
 import { deck, firstCards, outageCards, peerCards, plain, removingCards, restoreCards, type Card } from './cards.ts';
-import { intruderActs, shuffled, type Intrusion, type Needs, type PlanCase, type PlainKind } from './case.ts';
+import {
+  intruderActs,
+  isHandover,
+  shuffled,
+  victim,
+  type Intrusion,
+  type Needs,
+  type PlanCase,
+  type PlainKind,
+  type StreamScene,
+} from './case.ts';
 import { handoverCards } from './handover-cards.ts';
 
 /**
@@ -10,8 +20,9 @@ import { handoverCards } from './handover-cards.ts';
  * - `outage`: it is killed before the plans, and started again after the outcomes.
  * - `death`: it is killed before the plans, and never returns.
  * - `noQuorum`: like `outage`, with two of the four servers.
+ * - `damage`: the intruder restarts it, without the messages of its replicas.
  */
-export type RoundFault = 'none' | 'crash' | 'outage' | 'death' | 'noQuorum';
+export type RoundFault = 'none' | 'crash' | 'outage' | 'death' | 'noQuorum' | 'damage';
 
 export interface Round {
   readonly fault: RoundFault;
@@ -68,7 +79,7 @@ export function dealIntrusions(seed: number, line: string, count: number): reado
   const intruded = (cards: readonly Card[], mostRequests: (card: Card) => number): Round => {
     const round = roundOf('none', cards);
     const cases = round.cases.map((one, at): PlanCase => {
-      const acts = intruderActs.filter((act) => act !== 'moveLeader' || one.members.length > 1);
+      const acts = intruderActs.filter((act) => act !== 'damage' && (act !== 'moveLeader' || one.members.length > 1));
       const intrusion = { act: random.pick(acts), afterRequests: random.integer(0, mostRequests(cards[at]!)) };
       return { ...one, traffic: 'none', intrusion };
     });
@@ -85,6 +96,29 @@ export function dealIntrusions(seed: number, line: string, count: number): reado
     return isAtLeast(line, 2, 12) ? [actions, intruded(handoverCards.crash, () => 10)] : [actions];
   };
   return Array.from({ length: Math.ceil(count / 120) }, pair).flat();
+}
+
+/** A round for each 120 of `count`, of the cards that can have three replicas on disk, one of them on the victim. */
+export function dealDamage(seed: number, line: string, count: number): readonly Round[] {
+  const random = new Random(seed);
+  const roundOf = dealer(random, line, 'ID', [0]);
+  const fits = ({ members, storage }: StreamScene) =>
+    members.length === 3 && members.includes(victim) && storage === 'file';
+  const fitting =
+    (card: Card): Card =>
+    (...args) => {
+      const tries = Array.from({ length: 50 }, () => card(...args));
+      return tries.find(fits) ?? tries[0]!;
+    };
+  const handovers = isAtLeast(line, 2, 12) ? handoverCards.crash.slice(-8) : [];
+  return Array.from({ length: Math.ceil(count / 120) }, () => {
+    const round = roundOf('damage', [...firstCards, ...peerCards, ...handovers].map(fitting));
+    const cases = round.cases.filter(fits).map((one): PlanCase => {
+      const afterRequests = random.integer(0, isHandover(one.wish) ? 10 : 1);
+      return { ...one, traffic: 'none', intrusion: { act: 'damage', afterRequests } };
+    });
+    return { ...round, cases };
+  });
 }
 
 /** A case is the same for a seed and a line, whatever the count. The rounds hold at least `count` cases. */

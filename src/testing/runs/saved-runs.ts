@@ -1,9 +1,13 @@
 /** How each kind of run that the service saves is started, and what it is to make of its stream. */
 import { expect } from 'vitest';
 import { waitFor } from '#scripts/cluster/wait.ts';
+import { leaveDurable, publishMany } from '#scripts/streaming/fill.ts';
+import type { startStreamingGroup } from '#scripts/streaming/system.ts';
 import { bulkCommand, type BulkAction } from '#domain/actions/bulk/bulk.ts';
 import type { Command } from '#domain/actions/commands/command.ts';
-import { domainName, serverName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import { pageHolder } from '#domain/actions/maintenance/stop-grant.ts';
+import { accountId, domainName, serverName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import { localMs } from '#domain/base/time.ts';
 import type { ResendSource } from '#domain/failures/resend.ts';
 import type { Run, RunTask } from '#domain/runs/run.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
@@ -14,9 +18,16 @@ import { valueOf } from '#testing/nats-home.ts';
 /** A stream with three messages on its name as the subject, and a consumer that has read none. */
 export interface Scene {
   readonly lab: HandoverLab;
+  /** A NATS Streaming system, which the service knows as `old`. */
+  readonly old: Awaited<ReturnType<typeof startStreamingGroup>>;
   readonly name: string;
   readonly stream: StreamKey;
   readonly leader: ServerName;
+}
+
+interface Change {
+  readonly config?: object;
+  readonly bodies?: readonly string[];
 }
 
 export interface SavedRunCase {
@@ -26,7 +37,9 @@ export interface SavedRunCase {
   /** What a person does with the run once the service is back. By default they cancel it. */
   readonly resume?: (scene: Scene, run: Run) => Promise<unknown>;
   /** What differs afterwards. `null`: the stream is gone. */
-  readonly result?: { readonly config?: object; readonly bodies?: readonly string[] } | null;
+  readonly result?: Change | ((scene: Scene) => Change) | null;
+  /** Called once no run is left. */
+  readonly check?: (scene: Scene) => Promise<unknown>;
   /** The suffix of the stream that has the messages afterwards. */
   readonly successor?: string;
 }
@@ -74,15 +87,39 @@ async function handover(lab: HandoverLab, choices: Parameters<HandoverLab['plan'
   return async () => valueOf(await lab.confirm(choices, plan));
 }
 
+async function moveChannel({ lab, name }: Scene) {
+  const all = {
+    system: 'old',
+    account: accountId('APP'),
+    domain: domainName(''),
+    replicas: 3,
+    prefix: '',
+    skipped: [],
+  };
+  const { call, page } = lab;
+  const copy = async () => {
+    const channels = valueOf(await call('planMove', all)).channels.map(({ channel }) => channel);
+    expect(channels).toContain(`${name}_NEW`);
+    const choices = { ...all, skipped: channels.filter((channel) => channel !== `${name}_NEW`) };
+    return (await call('controlMove', { kind: 'copy', choices }))?.kind ?? 'started';
+  };
+  await expect.poll(copy, { timeout: 60_000 }).toBeOneOf(['started', 'nothingToMove']);
+  const moves = page.watch('move');
+  await expect.poll(() => moves()[0]?.phase, { timeout: 60_000 }).toBe('following');
+  await call('controlMove', { kind: 'switch' });
+}
+
 const resumeHandover = ({ lab }: Scene, { id }: Run) => lab.control(id, 'resume', true);
 
 /** A move of such a stream has several steps, and temporary settings between them. */
 const withDetour = { retention: 'interest', num_replicas: 1 };
 
+type Peer = { readonly name: ServerName };
+
 type JobKind = 'upload' | 'download' | 'backup' | 'restore' | 'publishMany';
 
-/** The compiler asks for each new kind here. A text says why a kind has no case. */
-export const savedRunCases: Record<Exclude<RunTask['kind'], JobKind>, SavedRunCase | string> = {
+/** The compiler asks for each new kind here. */
+export const savedRunCases: Record<Exclude<RunTask['kind'], JobKind>, SavedRunCase> = {
   streamPurge: { plan: bulk(() => ({ kind: 'streamPurge' })), result: { bodies: [] } },
   streamDelete: { plan: bulk(() => ({ kind: 'streamDelete' })), result: null },
   streamStepDown: { plan: bulk(() => ({ kind: 'streamStepDown' })) },
@@ -92,7 +129,20 @@ export const savedRunCases: Record<Exclude<RunTask['kind'], JobKind>, SavedRunCa
     plan: bulk(() => ({ kind: 'streamScale', replicas: 3 })),
     result: { config: { num_replicas: 3 } },
   },
-  streamPeerRemove: 'It needs a dead server, and is a bulk action with one request for each stream.',
+  streamPeerRemove: {
+    async plan(scene) {
+      const { lab, name, leader } = scene;
+      const { cluster } = (await askApp(lab.clusters.home, `STREAM.INFO.${name}`)) as { cluster: { replicas: Peer[] } };
+      // The test's own clients use n1.
+      const server = cluster.replicas.map((one) => one.name).find((one) => one !== 'n1' && one !== leader)!;
+      await lab.clusters.home.kill(server);
+      return bulk(() => ({ kind: 'streamPeerRemove', server }))(scene);
+    },
+    async check({ lab: { clusters } }) {
+      for (const { name, state } of clusters.home.servers) if (state !== 'running') await clusters.home.start(name);
+      await clusters.home.waitUntilHealthy(60_000);
+    },
+  },
   peerChange: {
     config: withDetour,
     async plan(scene) {
@@ -154,8 +204,41 @@ export const savedRunCases: Record<Exclude<RunTask['kind'], JobKind>, SavedRunCa
     resume: resumeHandover,
     successor: '_NEW',
   },
-  maintenance: 'It sends nothing itself. Its steps are the runs `leaders` and `evacuation`.',
-  streamingMove: 'It needs NATS Streaming, which only the project `streaming` has.',
+  maintenance: {
+    async plan(scene) {
+      const { lab, leader: server } = scene;
+      const moveLeaders = await savedRunCases.leaders.plan(scene);
+      const note = (id: string | null, done: number) =>
+        lab.call('noteMaintenance', { id, server, search: { prepared: server }, progress: { done, of: 2 } });
+      const grant = { server, holder: pageHolder };
+      return async () => {
+        const id = await note(null, 1);
+        expect(await lab.call('takeStopGrant', { ...grant, until: localMs(Date.now() + 600_000) })).toBe('done');
+        await moveLeaders();
+        await expect.poll(() => leaderOf(lab, scene.name)).not.toBe(server);
+        await lab.call('returnStopGrant', { ...grant, isCancelled: true });
+        await note(id, 2);
+      };
+    },
+    async check({ lab }) {
+      const grant = { server: serverName('n1'), holder: 'another' };
+      expect(await lab.call('takeStopGrant', { ...grant, until: localMs(Date.now() + 600_000) })).toBe('done');
+      await lab.call('returnStopGrant', { ...grant, isCancelled: true });
+    },
+  },
+  streamingMove: {
+    async plan(scene) {
+      const channel = `${scene.name}_NEW`;
+      await publishMany(scene.old, channel, bodies.length, (number) => bodies[number - 1]!);
+      await leaveDurable(scene.old, { channel, clientId: 'app', durable: 'C', lastSent: 1, unacknowledged: [1] });
+      return () => moveChannel(scene);
+    },
+    resume: moveChannel,
+    successor: '_NEW',
+    result: ({ name }) => ({
+      config: { subjects: [`${name}_NEW`], max_msgs: 1_000_000, max_bytes: expect.any(Number) as number },
+    }),
+  },
 };
 
 export async function leaderOf({ clusters }: HandoverLab, name: string): Promise<ServerName> {
