@@ -87,7 +87,7 @@ async function handover(lab: HandoverLab, choices: Parameters<HandoverLab['plan'
   return async () => valueOf(await lab.confirm(choices, plan));
 }
 
-async function moveChannel({ lab, name }: Scene) {
+async function moveChannel({ lab, name }: Scene, run?: Run) {
   const all = {
     system: 'old',
     account: accountId('APP'),
@@ -101,12 +101,16 @@ async function moveChannel({ lab, name }: Scene) {
     const channels = valueOf(await call('planMove', all)).channels.map(({ channel }) => channel);
     expect(channels).toContain(`${name}_NEW`);
     const choices = { ...all, skipped: channels.filter((channel) => channel !== `${name}_NEW`) };
-    return (await call('controlMove', { kind: 'copy', choices }))?.kind ?? 'started';
+    const kind = (await call('controlMove', { kind: 'copy', choices }))?.kind ?? 'started';
+    expect(kind).toBeOneOf(['started', 'nothingToMove']);
+    return kind;
   };
-  await expect.poll(copy, { timeout: 60_000 }).toBeOneOf(['started', 'nothingToMove']);
+  // The kill has come after the last request.
+  if ((await waitFor(copy, { what: 'the copy to start' })) === 'nothingToMove')
+    return call('controlRun', { id: run!.id, kind: 'streamingMove', control: 'cancel' });
   const moves = page.watch('move');
   await expect.poll(() => moves()[0]?.phase, { timeout: 60_000 }).toBe('following');
-  await call('controlMove', { kind: 'switch' });
+  return call('controlMove', { kind: 'switch' });
 }
 
 const resumeHandover = ({ lab }: Scene, { id }: Run) => lab.control(id, 'resume', true);
