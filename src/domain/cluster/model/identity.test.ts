@@ -14,7 +14,7 @@ it.for([
   ['holds only newer messages', stream(1, [11, 20], [21, 30]), 'same'],
   ['was purged', stream(1, [11, 10], [0, 20]), 'same'],
   ['is read from another replica after a restore', stream(2, [1, 10], [10, 20]), 'same'],
-  ['is read from a replica that dates a skipped message later', stream(1, [1, 10], [10, 20.1]), 'same'],
+  ['is read from a replica that dates a skipped message later', stream(1, [1, 10], [10, 23.2]), 'same'],
   ['was created again', stream(25, [1, 0], [0, 0]), 'replaced'],
   ['was created again and has passed its old end', stream(25, [15, 20], [26, 30]), 'replaced'],
   ['has started again in memory', stream(1, [1, 20], [26, 30]), 'replaced'],

@@ -35,10 +35,11 @@ export function onlyMessage(sequence: Count, time: ServerMs): StreamIdentity {
 export function streamSince(before: StreamIdentity, now: StreamIdentity): Sameness {
   const isDated = before.created != null && now.created != null;
   const isAsOld = isDated && before.created === now.created;
-  // Each replica dates a message that it skips by its own coarse clock.
+  // Each replica dates a message that it skips by its own coarse clock, and a new one does so when it catches up.
   const lastTime = isAsOld && before.lastTime !== null ? serverMs(before.lastTime + 1000) : before.lastTime;
-  if (reusesSequences({ ...before, lastTime }, now)) return 'replaced';
-  if (isAsOld || hasOldMessages(before, now)) return compare(now.lastSeq, before.lastSeq) < 0 ? 'unknown' : 'same';
+  const hasOld = hasOldMessages(before, now);
+  if (!(isAsOld && hasOld) && reusesSequences({ ...before, lastTime }, now)) return 'replaced';
+  if (isAsOld || hasOld) return compare(now.lastSeq, before.lastSeq) < 0 ? 'unknown' : 'same';
   return isDated ? 'replaced' : 'unknown';
 }
 
