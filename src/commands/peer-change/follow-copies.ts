@@ -1,6 +1,6 @@
 import type { Baseline } from '#domain/actions/arrival/baseline.ts';
 import type { Outcome } from '#domain/actions/commands/command.ts';
-import { isAtRest, leaderOf, peersOf } from '#domain/actions/preconditions/group.ts';
+import { isAtRest, lacksLeader, peersOf } from '#domain/actions/preconditions/group.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
@@ -95,7 +95,7 @@ function mayLoseReplica(model: ClusterModel | null, { stream: { key }, at }: Bas
 function obstacleTo(model: ClusterModel | null, key: StreamKey): Outcome | null {
   const stream = model?.link === 'live' ? model.streams.get(key) : undefined;
   if (stream === undefined) return { kind: 'notVerified', reason: 'connectionLost' };
-  if (leaderOf(stream) === null) return { kind: 'notVerified', reason: 'leaderless' };
+  if (lacksLeader(stream)) return { kind: 'notVerified', reason: 'leaderless' };
   const isPeerDown = stream.replicas.some(({ presence }) => isNotResponding(presence));
   return isPeerDown ? { kind: 'notVerified', reason: 'timeout' } : null;
 }

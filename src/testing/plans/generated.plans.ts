@@ -11,7 +11,7 @@ import { intruderActs, isHandover } from './case.ts';
 import type { Evidence } from './evidence.ts';
 import { everyOperationCase, playOperations, type OperationTrial } from './intruded-operations.ts';
 import { playRound, type Trial } from './play.ts';
-import { dealDamage, dealHandovers, dealIntrusions, dealRounds, type Round } from './rounds.ts';
+import { dealDamage, dealFailed, dealHandovers, dealIntrusions, dealRounds, type Round } from './rounds.ts';
 import { counted, describeBreaches, gapsIn, intrusionIn, resultOf, tableOf } from './tally.ts';
 
 /** `vitest.verify.config.ts` has a project for each line, so that each has a process of its own. */
@@ -59,7 +59,7 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
     }
   }
   const dealt = dealRounds(seed, line, count);
-  const others = [dealHandovers, dealIntrusions, dealDamage].flatMap((deal) => deal(seed, line, count));
+  const others = [dealHandovers, dealIntrusions, dealDamage, dealFailed].flatMap((deal) => deal(seed, line, count));
   const [small, large] = [dealt.small.flatMap(chosen), [...dealt.large, ...others].flatMap(chosen)];
   await Promise.all([playAll(small).then(() => playAll(large)), playAll(large), playAll(large)]);
 

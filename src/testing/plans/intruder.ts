@@ -2,6 +2,7 @@
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { isHandover, keysOf, topics, victim, type Intrusion, type Settings } from './case.ts';
+import { originOf } from './edits.ts';
 import type { Faults } from './faults.ts';
 import { planHandover } from './handovers.ts';
 import type { Oracle } from './oracle.ts';
@@ -98,8 +99,10 @@ export class Intruder {
       case 'moveLeader':
         return (await ask('LEADER.STEPDOWN')) !== null;
       case 'recreate': {
-        if ((await ask('DELETE')) === null) return false;
+        // While the peers change, the servers may carry out a deletion without responding.
+        if ((await ask('DELETE')) === null && isHandover(one.wish)) return false;
         await world.insist(`STREAM.DELETE.${one.name}`, undefined, streamNotFound);
+        await world.insist(`STREAM.DELETE.${originOf(one.name)}`, undefined, streamNotFound);
         const isGone = async () => (await this.oracle.replicas(one.name)).length === 0;
         await waitFor(isGone, { what: `the end of ${one.name}` });
         this.staged = await stage(world, this.oracle, one);

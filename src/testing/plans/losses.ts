@@ -79,10 +79,13 @@ function lostPositions(
     const open = ledger.published.filter((one) => isOwn(one) && (one.seq ?? 0) <= delivered && !done.includes(one));
     return ackPending > open.length || done.some(({ seq }) => seq! > delivered);
   };
+  // A server resets a consumer that is ahead of its replica of the stream. A move takes an R1 consumer along as it is.
+  const homes = evidence.before.replicas.filter(({ consumers }) => consumers.some(({ name }) => name === consumer));
+  const isDamaged = (server: string) => server === evidence.intruded?.damagedOn;
+  const isReset = (server: string) => isDamaged(server) || (homes.length === 1 && isDamaged(homes[0]!.server));
   return copies.flatMap((copy): FoundLoss[] => {
     const { server, delivered, ackPending } = copy;
-    // A server resets a consumer that is ahead of its replica of the stream.
-    if (server === evidence.intruded?.damagedOn && delivered === 0) return [];
+    if (delivered === 0 && isReset(server)) return [];
     const at = `${consumer} on ${server} (delivered ${delivered}, ${ackPending} outstanding)`;
     const passed = owed.filter(({ seq }) => seq! <= delivered);
     if (passed.length > ackPending)

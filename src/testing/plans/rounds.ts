@@ -144,6 +144,16 @@ export function dealRounds(seed: number, line: string, count: number) {
   return { small, large };
 }
 
+/** Of the seed 110: R1 streams that are edited while they move, which splits them before 2.15. They take over a minute. */
+export function dealFailed(_: number, line: string): readonly Round[] {
+  const rounds = isAtLeast(line, 2, 15) ? [] : dealIntrusions(110, line, 240);
+  const cases = rounds
+    .flatMap((round) => round.cases)
+    .filter(({ name }) => name === 'I0031' || (line === '2.12' && name === 'I0094'));
+  const renamed = cases.map((one) => ({ ...one, name: one.name.replace('I', 'F') }));
+  return rounds.slice(0, 1).map((round) => ({ ...round, cases: renamed }));
+}
+
 /** Of the seed 1: conversions whose stream is edited while it is closed. */
 const hasFailed: Readonly<Record<string, Intrusion>> = {
   I0060: { act: 'edit', afterRequests: 6 },

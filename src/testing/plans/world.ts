@@ -8,7 +8,6 @@ import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import type { Line } from '#scripts/nats-server/lines.ts';
 import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { rescueAfter } from '#domain/actions/rules/meta-rescue.ts';
-import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { CommandFactory, EngineDeps } from '#engine/deps.ts';
 import type { OpHandler } from '#engine/serving/op-server.ts';
 import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
@@ -90,8 +89,6 @@ export async function openConclave(
       model: () => leaderlessLonger(deps.model(), rescueAfter),
     }));
   };
-  /** The moves that are being followed, by the subject that cancels each, with what a person would then be shown. */
-  const followed = new Map<string, { readonly stream: StreamKey; cancellation?: Plan }>();
   const deps: Partial<EngineDeps> = {
     commands: () => Promise.resolve(asManyOperators),
     openHandovers: asInService,
@@ -101,9 +98,6 @@ export async function openConclave(
       const change = dialled.value.sendChange.bind(dialled.value);
       dialled.value.sendChange = async (...sent) => {
         await onChange.before(JSON.stringify(sent[0]));
-        const move = followed.get(sent[0]);
-        if (move && commands)
-          move.cancellation = await commands.plan({ kind: 'streamCancelMove', stream: move.stream });
         const answer = await change(...sent);
         await onChange.after(JSON.stringify(sent[0]));
         return answer;
@@ -122,19 +116,21 @@ export async function openConclave(
   });
   if (!answer.ok) throw new Error(answer.error.code);
 
-  /** Follows a change that goes on in the background to its outcome, and cancels a move that is leaderless, as a run does. */
+  /** Follows a change that goes on in the background to its outcome, and cancels a move that is leaderless, as that advises. */
   async function finish(plan: Plan, outcome: Outcome): ReturnType<Planned['run']> {
-    const isUnfinished = outcome.kind === 'notVerified' && ['running', 'leaderless'].includes(outcome.reason);
-    if (commands === undefined || !isUnfinished) return { outcome };
-    const move = plan.command.kind === 'streamMove' ? { stream: plan.command.stream } : null;
-    const cancelSubject = move ? `$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.${account}.${streamPlace(move.stream).name}` : '';
-    if (move) followed.set(cancelSubject, move);
+    const isLeaderless = (one: Outcome) => one.kind === 'notVerified' && one.reason === 'leaderless';
+    if (commands === undefined) return { outcome };
     const deadline = Date.now() + backgroundFor;
-    const last = await commands.finishStep(plan, outcome, () => Date.now() > deadline, {});
+    const isRunning = outcome.kind === 'notVerified' && outcome.reason === 'running';
+    const last = isRunning ? await commands.finishStep(plan, outcome, () => Date.now() > deadline, {}) : outcome;
     // A run calls a move aborted once it has taken it back, but it was sent.
-    if (last.kind !== 'aborted') return { outcome: last };
-    const alsoNamed = followed.get(cancelSubject)?.cancellation?.losesPositions ?? [];
-    return { outcome: { kind: 'notVerified', reason: 'calledOff' }, alsoNamed };
+    const calledOff = { kind: 'notVerified', reason: 'calledOff' } as const;
+    if (isRunning && last.kind === 'aborted') return { outcome: calledOff };
+    if (plan.command.kind !== 'streamMove' || !isLeaderless(last)) return { outcome: last };
+    const cancellation = await commands.plan({ kind: 'streamCancelMove', stream: plan.command.stream });
+    const cancelled = await page.call('runCommand', cancellation);
+    const isCancelled = cancelled.ok && cancelled.value.kind !== 'aborted';
+    return isCancelled ? { outcome: calledOff, alsoNamed: cancellation.losesPositions ?? [] } : { outcome: last };
   }
   let connected: Promise<ClientPage> | undefined;
   /** Connects as a user of the account too, which restores and handovers need. */

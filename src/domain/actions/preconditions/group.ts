@@ -76,6 +76,11 @@ export function isChanging({ group, replicas, configuredReplicas }: StreamModel)
   return group.desired !== null || (configuredReplicas !== null && replicas.length > configuredReplicas);
 }
 
+/** An edit during the move of an R1 stream leaves it on two servers, each of which leads a group of its own (2.10, 2.12). */
+export function lacksLeader(stream: StreamModel): boolean {
+  return leaderOf(stream) === null || stream.replicas.filter(({ role }) => role === 'single').length > 1;
+}
+
 /**
  * Replicas are permanently missing, as after a removal without a replacement (up to 2.10), and the rest have a leader.
  */
@@ -99,7 +104,7 @@ export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName
     return { kind: 'done', result };
   }
   // Up to 2.10 a move can end without a leader; it is then cancelled.
-  if (isChanging(stream) && leaderOf(stream) === null) return { kind: 'open', reason: 'leaderless' };
+  if (isChanging(stream) && lacksLeader(stream)) return { kind: 'open', reason: 'leaderless' };
   return { kind: 'open', reason: isChanging(stream) || !peers.includes(gone) ? 'running' : 'timeout' };
 }
 
