@@ -14,6 +14,8 @@ export async function runWithLockHeld(
 ): Promise<Outcome> {
   const plan = asStepOfRun(await planUnattended(deps, command));
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
+  // Nobody has confirmed this plan.
+  if (plan.removes || plan.losesPositions) return { kind: 'aborted', reason: 'removesMessages' };
   return runAction({ ...deps, exclusively: (run) => run() }, plan, { isCalledOff: isCancelled });
 }
 

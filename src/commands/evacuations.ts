@@ -40,6 +40,7 @@ export class Evacuations {
     if (this.deps.isReadOnly()) return { kind: 'readOnly' };
     if (this.#latest?.runner.state === 'pausing') await this.#latest.runner.ended;
     if (this.#latest?.isBusy === false) await this.#locked;
+    if (request.kind === 'start' && this.#latest?.runner.state === 'cancelling') return { kind: 'anotherRunning' };
     const refusal = request.kind === 'start' ? this.#alarm(request) : null;
     if (refusal !== null) return refusal;
     const known = this.run ?? earlier;

@@ -84,11 +84,14 @@ export class RunningEvacuation {
     this.#aborts.clear();
     // Leaders move around, so step-downs before a pause do not count against those after it.
     if (request.kind === 'start') this.#change({ pace: request.pace, stepDowns: 0 });
+    // What was never sent gets another try.
+    this.#change({ failed: this.record.failed.filter(({ outcome }) => outcome.kind !== 'aborted') });
     if (isActive) this.runner.cancel();
     else void this.runner.start(person, request.kind === 'start' ? 'running' : 'cancelling');
   }
 
   async #step(signal: AbortSignal): Promise<StepOutcome> {
+    if (this.#alarm !== null) return 'stopped';
     const { clock } = this.deps;
     const { cluster, known } = this.#look();
     const next = nextStep(cluster, known, this.record);
@@ -156,10 +159,12 @@ export class RunningEvacuation {
   /** Also the moves that an earlier page has begun. The model may not show the latest yet, so it reads first. */
   async #cancelMoves(signal: AbortSignal): Promise<StepOutcome> {
     const cancelled = new Set<StreamKey>();
+    const refusedAt = new Map<StreamKey, number>();
     const cancel = async (stream: StreamKey) => {
       const outcome = await runWithLockHeld(this.#acting(), { kind: 'streamCancelMove', stream });
-      if (nothingToCancel(outcome)) return;
-      cancelled.add(stream);
+      const now = this.deps.clock.now();
+      if (nothingToCancel(outcome) && now - refusedAt.getOrInsert(stream, now) < alarmGracePeriod) return;
+      if (!nothingToCancel(outcome)) cancelled.add(stream);
       const row = this.deps.model()?.streams.get(stream);
       if (isFailure(outcome) && row && isMovingOff(row, this.record.server)) this.#fail(stream, outcome);
     };
@@ -178,7 +183,9 @@ export class RunningEvacuation {
   #fail(stream: StreamKey, outcome: Outcome): void {
     this.#alarm = { kind: 'moveFailed', stream };
     this.#change({ failed: [...this.record.failed, { stream, outcome }] });
-    if (this.runner.state === 'paused') this.#change({ state: { kind: 'stopped', alarm: this.#alarm } });
+    // Its next step stops a run that is paused.
+    const { runner } = this;
+    void runner.ended.then(() => (runner.state === 'paused' ? runner.start(this.#person, 'running') : undefined));
   }
 
   #look() {

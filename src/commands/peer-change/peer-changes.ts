@@ -2,7 +2,7 @@ import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { streamOf } from '#domain/actions/commands/subject.ts';
 import { accountInKey, streamPlace, type StreamKey } from '#domain/base/ids.ts';
-import type { StreamConfig } from '#domain/config/stream/fields.ts';
+import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
 import { withRealSettings } from '#domain/config/stream/temporary.ts';
 import { phaseOfRun, type Run } from '#domain/runs/run.ts';
 import { Runner, type RunKind } from '#domain/runs/runner.ts';
@@ -86,8 +86,12 @@ class PeerChangeRun {
     if (!this.mustRevert || stream === null) return true;
     const progress = { signal, tell: () => undefined, isCalledOff: () => false };
     const found = await streamClient(deps, streamPlace(stream)).find(streamDetailReply);
-    const isPlain = (config: StreamConfig) => this.isResumed && withRealSettings(config) === config;
-    const isNeedless = found.ok && (found.value === null || isPlain(found.value.config));
+    const modelled = deps.model()?.streams.get(stream);
+    // The system account sees this much too.
+    const isPlain = found.ok
+      ? found.value !== null && withRealSettings(found.value.config) === found.value.config
+      : modelled?.config != null && realSettingsOf(modelled) === null;
+    const isNeedless = (found.ok && found.value === null) || (this.isResumed && isPlain);
     this.mustRevert = !isNeedless && !(await setBack({ deps: asRun(deps), stream, progress }, true));
     if (!this.mustRevert && this.outcome?.kind === 'notVerified') this.outcome = notCompared;
     return !this.mustRevert;

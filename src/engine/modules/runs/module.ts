@@ -177,7 +177,10 @@ function rowOf(id: string, { head, driver, closedAs }: Entry): Run {
   const { state: driven, progress } = driver.status();
   const state = closedAs ?? driven;
   const canPause = state === 'running' && driver.pause !== undefined;
-  const canCancel = !driver.hasOwnControls && state !== 'cancelling' && phaseOfRun({ state }) !== 'over';
+  const phase = phaseOfRun({ state });
+  // An idle run that holds a stream has a temporary change to revert, which cancelling would leave in place.
+  const isEndable = phase === 'active' ? state !== 'cancelling' : phase === 'idle' && !driver.holds?.().length;
+  const canCancel = !driver.hasOwnControls && isEndable;
   return { ...head, id, state, progress, controls: canPause ? ['pause', 'cancel'] : canCancel ? ['cancel'] : [] };
 }
 
