@@ -1,6 +1,4 @@
 import { isByPreflight } from '#domain/actions/rules/actions.ts';
-import type { StreamKey } from '#domain/base/ids.ts';
-import type { Run } from '#domain/runs/run.ts';
 import type { AccountQueryRequest } from '#contract/contract.ts';
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type {
@@ -80,8 +78,6 @@ export function createCommands(given: CommandDeps) {
     /** Call once for a session. */
     openFailureDesk: (host: FailureHost) => new FailureDesk({ deps: whole, actions, pipelineFor }, host),
     once,
-    resumePeerChange: (run: Run, stream: StreamKey) =>
-      peerChanges.resume(actingFor(whole, run.person ?? undefined), run, stream),
     /** Shows the effect of an action that has not read its account, without waiting for the next poll. */
     refresh: async (command: Command) => {
       if (isByPreflight(command)) await whole.read(rereadScopeOf(command));

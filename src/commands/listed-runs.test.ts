@@ -5,6 +5,7 @@ import { sleep } from '#lib/waiting.ts';
 import { commandSession, replyOf } from '#testing/command-session.ts';
 import { nodeOf, type ScriptedStream } from '#testing/scripted-server/cluster.ts';
 import { createCommands } from './create-commands.ts';
+import { resumePeerChange } from './peer-change/resume.ts';
 
 const [domain, server] = [domainName(''), serverName('n3')];
 const key = streamKey(domain, accountId('APP'), streamName('S'));
@@ -54,7 +55,11 @@ describe('a move', () => {
 
   it('without temporary settings holds nothing after a restart, even without access to its account', async () => {
     const { commands, clock, runs } = await session({}, { imports: [] });
-    void commands.resumePeerChange({ id: 'earlier', person: null, byTenant: false, startedAt: 0 } as never, key);
+    void resumePeerChange(
+      commands.pipeline,
+      { id: 'earlier', person: null, byTenant: false, startedAt: 0 } as never,
+      key,
+    );
     await clock.advance(30_000);
     expect(runs.holderOf(key)).toBeUndefined();
   });

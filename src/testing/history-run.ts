@@ -37,6 +37,8 @@ export function historyRun(folder: string, start: number, cluster = 'prod') {
     lag: new LagModule(),
     trends: new Modules([], { engine: {} } as ModuleContext).get(TrendsModule),
     runs: new RunsModule({ onChange: () => undefined } as ModuleContext),
+    actions: { commands: () => Promise.resolve(null) },
+    onError: () => undefined,
     maintenance: { cancel: () => Promise.resolve() },
     evacuation: {
       earlier: null as EvacuationRun | null,

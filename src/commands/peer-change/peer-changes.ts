@@ -2,8 +2,6 @@ import { stepStateOf } from '#domain/actions/steps/run-steps.ts';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { streamOf } from '#domain/actions/commands/subject.ts';
 import { accountInKey, streamPlace, type StreamKey } from '#domain/base/ids.ts';
-import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
-import { withRealSettings } from '#domain/config/stream/temporary.ts';
 import { phaseOfRun, type Run } from '#domain/runs/run.ts';
 import { Runner, type RunKind } from '#domain/runs/runner.ts';
 import { waitUntil } from '#lib/waiting.ts';
@@ -20,22 +18,20 @@ export interface RunDeps extends PipelineDeps {
   readonly peerChanges: PeerChanges;
 }
 
-const notCompared: Outcome = { kind: 'notVerified', reason: 'dataUnread' };
+export const notCompared: Outcome = { kind: 'notVerified', reason: 'dataUnread' };
 
 /** One change, which is listed as a run once it outlasts its action or has temporary settings. */
-class PeerChangeRun {
+export class PeerChangeRun {
   readonly runner: Runner;
   /** `null` until there is an outcome, be it only that the change is still running. */
   outcome: Outcome | null = null;
   /** The stream may have temporary settings. */
   mustRevert = false;
-  /** An earlier session has begun it, and has not said whether it needed any. */
-  isResumed = false;
   #isListed = false;
 
   constructor(
-    private readonly deps: PipelineDeps,
-    private readonly stream: StreamKey | null,
+    protected readonly deps: PipelineDeps,
+    protected readonly stream: StreamKey | null,
     command: Command,
     work: (signal: AbortSignal) => Promise<Outcome>,
     onOutcome?: (outcome: Outcome) => void,
@@ -86,13 +82,8 @@ class PeerChangeRun {
     if (!this.mustRevert || stream === null) return true;
     const progress = { signal, tell: () => undefined, isCalledOff: () => false };
     const found = await streamClient(deps, streamPlace(stream)).find(streamDetailReply);
-    const modelled = deps.model()?.streams.get(stream);
-    // The system account sees this much too.
-    const isPlain = found.ok
-      ? found.value !== null && withRealSettings(found.value.config) === found.value.config
-      : modelled?.config != null && realSettingsOf(modelled) === null;
-    const isNeedless = (found.ok && found.value === null) || (this.isResumed && isPlain);
-    this.mustRevert = !isNeedless && !(await setBack({ deps: asRun(deps), stream, progress }, true));
+    const isGone = found.ok && found.value === null;
+    this.mustRevert = !isGone && !(await setBack({ deps: asRun(deps), stream, progress }, true));
     if (!this.mustRevert && this.outcome?.kind === 'notVerified') this.outcome = notCompared;
     return !this.mustRevert;
   }
@@ -134,16 +125,9 @@ export class PeerChanges {
     });
   }
 
-  /** After a restart of the service. What the stream held before is no longer known, so it cannot be compared. */
-  resume(deps: PipelineDeps, earlier: Run, stream: StreamKey): Promise<void> {
-    const work = async (signal: AbortSignal): Promise<Outcome> =>
-      (await run.revert(signal)) ? notCompared : { kind: 'notVerified', reason: 'settingsLeft' };
-    const run = new PeerChangeRun(deps, stream, { kind: 'streamUpdate', stream, config: '' }, work);
-    run.mustRevert = true;
-    run.isResumed = true;
-    run.list(earlier);
+  /** For a change that an earlier session has begun. */
+  adopt(stream: StreamKey, run: PeerChangeRun): void {
     this.#latest.set(stream, run);
-    return run.runner.start();
   }
 
   /** Waits while the command's change is still running, and resolves with its outcome by then. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { resumePeerChange } from '#commands/peer-change/resume.ts';
 import { bulkCommand } from '#domain/actions/bulk/bulk.ts';
 import { accountId } from '#domain/base/ids.ts';
 import { isBulk, isHandover, isJob, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '#domain/runs/run.ts';
@@ -89,7 +90,7 @@ function savedStep({ command, state }: RunStep): SavedRun['steps'] {
   return [[command.stream, mayBeSent ? 'unknown' : 'waiting']];
 }
 
-export function restoreRuns({ runs, maintenance }: SessionHistory, items: readonly SavedRun[]): void {
+export function restoreRuns({ runs, maintenance, actions, onError }: SessionHistory, items: readonly SavedRun[]): void {
   for (const { id, state, progress, steps, ...head } of items) {
     const task: RunTask = head.task;
     const driver: RunDriver = {
@@ -100,6 +101,13 @@ export function restoreRuns({ runs, maintenance }: SessionHistory, items: readon
       holds: () => (task.kind === 'peerChange' ? [task.stream] : []),
       cancel: () => (task.kind === 'maintenance' ? maintenance.cancel(task) : undefined),
     };
-    runs.restore(head, driver, id);
+    if (runs.find(task)) continue;
+    runs.add(head, driver, id);
+    const run = runs.rows.get(id);
+    if (run === undefined || task.kind !== 'peerChange') continue;
+    actions
+      .commands()
+      .then((commands) => (commands ? resumePeerChange(commands.pipeline, run, task.stream) : undefined))
+      .catch(onError);
   }
 }

@@ -75,15 +75,7 @@ export class ActionsModule implements EngineModule {
   };
 
   update(): void {
-    const { modules, onError } = this.context;
     void this.#remembered?.restore();
-    for (const run of modules.get(RunsModule).restored()) {
-      const { task } = run;
-      if (task.kind === 'peerChange')
-        this.commands()
-          .then((commands) => commands?.resumePeerChange(run, task.stream))
-          .catch(onError);
-    }
   }
 
   /** Runs a plan, audited before and after. */

@@ -4,6 +4,7 @@ import type { FindingLog } from '#domain/cluster/diagnosis/finding-log.ts';
 import type { AdvisoryCursor } from '#domain/failures/advisory-streams.ts';
 import type { ListeningRecord } from '#domain/failures/listening.ts';
 import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
+import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { EvacuationModule } from '#engine/modules/evacuation/module.ts';
 import { FailuresModule } from '#engine/modules/failures/module.ts';
@@ -26,6 +27,8 @@ export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'failu
   readonly lag: LagModule;
   readonly trends: TrendsModule;
   readonly runs: RunsModule;
+  readonly actions: Pick<ActionsModule, 'commands'>;
+  readonly onError: ModuleContext['onError'];
   readonly maintenance: Pick<MaintenanceModule, 'cancel'>;
   readonly evacuation: Pick<EvacuationModule, 'run' | 'earlier'>;
 }
@@ -33,7 +36,7 @@ export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'failu
 export class HistoryModule implements EngineModule {
   readonly topics = {};
 
-  constructor({ engine: { history: store }, since, storage, modules }: ModuleContext) {
+  constructor({ engine: { history: store }, since, storage, modules, onError }: ModuleContext) {
     const { activity, failures, clients } = modules.get(ActivityModule);
     const history = {
       since,
@@ -47,6 +50,8 @@ export class HistoryModule implements EngineModule {
       lag: modules.get(LagModule),
       trends: modules.get(TrendsModule),
       runs: modules.get(RunsModule),
+      actions: modules.get(ActionsModule),
+      onError,
       maintenance: modules.get(MaintenanceModule),
       evacuation: modules.get(EvacuationModule),
     };

@@ -40,6 +40,6 @@ export class IncidentRecords implements TopicSource {
 
 export class IncidentRecordsModule extends IncidentRecords implements EngineModule {
   constructor() {
-    super();
+    super(() => none);
   }
 }

@@ -42,7 +42,6 @@ export class RunsModule implements EngineModule {
   #rows: TopicRows<Run> = noRows;
   /** Resolves once the unfinished runs are on disk, as far as it takes them. The service sets this. */
   save = (): Promise<void> => Promise.resolve();
-  readonly #restored: string[] = [];
   readonly #stopped = new AbortController();
 
   constructor(private readonly context: Pick<ModuleContext, 'clock' | 'onChange' | 'onError'>) {}
@@ -97,16 +96,6 @@ export class RunsModule implements EngineModule {
       siblings.find((run) => phaseOfRun(run) === 'idle' && isBulk(run.task));
     if (oldest && siblings.length > maxRuns) this.#entries.delete(oldest.id);
     return id;
-  }
-
-  /** Lists a run that the service has left unfinished. */
-  restore(head: RunHead, driver: RunDriver, id: string): void {
-    if (!this.find(head.task)) this.#restored.push(this.add(head, driver, id));
-  }
-
-  /** Each of those once. */
-  restored(): readonly Run[] {
-    return this.#restored.splice(0).flatMap((id) => this.rows.get(id) ?? []);
   }
 
   runnerFor(kind: RunKind): Runner {
