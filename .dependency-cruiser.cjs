@@ -60,6 +60,7 @@ const domainFolders = [
   ...within('cluster', 'known-clusters losses verification balance'),
   ...within('cluster', 'meta placement topology lag raft-log failure-impact incidents trends diagnosis'),
   ...within('config', 'schema stream consumer removal form'),
+  'copying',
   ...within('actions', 'commands preconditions arrival audit evacuation steps bulk leaders spread'),
   ...within('actions', 'rules maintenance expected'),
   ...within('messages', 'bodies protobuf reading'),
@@ -107,7 +108,7 @@ const owners = {
 
 const outsideFullEngine = {
   path: `${root}/`,
-  pathNot: `${root}/(commands/|wire/ops/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans)\\.`,
+  pathNot: `${root}/(commands/|wire/ops/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans|twins)\\.`,
 };
 
 module.exports = {

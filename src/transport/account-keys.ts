@@ -29,7 +29,8 @@ function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, streamN
     return ack.seq;
   };
   return {
-    put: (key: string, value: Uint8Array, options: KeyWriteOptions) => write(key, {}, options, value),
+    put: (key: string, value: Uint8Array, options: KeyWriteOptions, ttl: string | null) =>
+      write(key, ttl === null ? {} : { 'Nats-TTL': [ttl] }, options, value),
     delete: (key: string, options: KeyWriteOptions) => write(key, { 'KV-Operation': ['DEL'] }, options),
     purge: (key: string, options: KeyWriteOptions) =>
       write(key, { 'KV-Operation': ['PURGE'], 'Nats-Rollup': ['sub'] }, options),
@@ -145,13 +146,14 @@ export async function keyHistory(
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L694
  */
 export function operationOf(entry: StoredKey): StoredKey['operation'] {
-  const reason = 'sm' in entry ? markerReason(entry.sm) : '';
+  const reason = headerOf(entry, 'Nats-Marker-Reason');
   if (reason !== '') return reason === 'Remove' ? 'DEL' : 'PURGE';
   const { operation } = entry;
   return operation === 'DEL' || operation === 'PURGE' ? operation : 'PUT';
 }
 
-function markerReason(message: unknown): string {
+export function headerOf(entry: StoredKey, name: string): string {
+  const message = 'sm' in entry ? entry.sm : null;
   const headers: unknown = typeof message === 'object' && message !== null && 'headers' in message && message.headers;
-  return headers instanceof MsgHdrsImpl ? headers.get('Nats-Marker-Reason') : '';
+  return headers instanceof MsgHdrsImpl ? headers.get(name) : '';
 }

@@ -21,6 +21,7 @@ const maxChunkSize = 128 * 1024;
 export interface Upload {
   readonly entry: string;
   readonly name: string;
+  /** Empty: that of the object which it replaces, whose metadata and headers it always keeps. */
   readonly description: string;
   readonly content: FileSource;
   /** Of the entry that it overwrites. 0: there is none. */
@@ -59,10 +60,13 @@ export function putObject(
     const id = nuid.next();
     const sent = await sendChunks(client, chunksSubject(bucket, id), chunksOf(content, chunkSize, signal), listener);
     if (sent.size !== content.size) throw new Error('the file was not read in full');
+    const kept = old?.['deleted'] === true ? null : old;
     const info = {
       bucket,
       name,
-      description,
+      description: description === '' ? kept?.['description'] : description,
+      metadata: kept?.['metadata'],
+      headers: kept?.['headers'],
       nuid: id,
       size: sent.size,
       chunks: sent.count,

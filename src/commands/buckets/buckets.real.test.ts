@@ -234,6 +234,23 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     });
   });
 
+  it.runIf(isAtLeast(line, 2, 11))('a new value keeps the TTL of its key, but not that of a marker', async () => {
+    await api('STREAM.CREATE.KV_leases', { name: 'KV_leases', subjects: ['$KV.leases.>'], allow_msg_ttl: true });
+    const { value } = await client();
+    const ttlAfterWrite = async (key: string, lines: Record<string, string>) => {
+      const own = headers();
+      for (const [name, text] of Object.entries({ 'Nats-TTL': '1h', ...lines })) own.set(name, text);
+      await outside.jetstream().publish(`$KV.leases.${key}`, bytes(''), { ...retryingPublishOptions, headers: own });
+      const args = { stream: stream('KV_leases'), key };
+      await value('keyWrite', { ...args, write: { kind: 'put', value: bytes('new'), revision: null } });
+      return (await value('keyHistory', args))[0]?.ttl;
+    };
+    expect([await ttlAfterWrite('held', {}), await ttlAfterWrite('purged', { 'KV-Operation': 'PURGE' })]).toEqual([
+      '1h',
+      undefined,
+    ]);
+  });
+
   it('uploads a file, downloads it with a matching digest and deletes it', async () => {
     const { ask, value } = await client();
     const bucket = { stream: stream('OBJ_files') };
@@ -285,8 +302,9 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     const bucket = { stream: stream('OBJ_files') };
     const objects = await outside.jetstream().views.os('files');
     const name = 'contested';
+    const details = { description: 'Theirs', metadata: { team: 'shop' } };
     const put = async (body: string) => {
-      await objects.putBlob({ name }, bytes(body));
+      await objects.putBlob({ name, ...details }, bytes(body));
       await even('OBJ_files');
     };
     const listed = async () => (await value('objectList', bucket)).objects.find((one) => one.name === name)!;
@@ -322,7 +340,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     expect(await stored()).toBe('meanwhile');
 
     expect(await replace((await listed()).revision)).toEqual({ kind: 'done' });
-    expect(await stored()).toBe('ours');
+    expect([await stored(), await listed()]).toMatchObject(['ours', details]);
     await value('objectDelete', { ...bucket, entry, revision: (await listed()).revision });
     expect(await stored()).toBe('');
   });

@@ -18,6 +18,8 @@ export interface KeyRow {
 
 export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
+  /** Its own TTL, as its writer gave it. */
+  readonly ttl?: string;
   /** `value` is empty, because later revisions have filled the response. */
   readonly isOmitted?: true;
 }

@@ -19,9 +19,9 @@ export interface Publication {
   readonly lastSubjectSequence: Count | null;
   /**
    * Seconds until the message is removed, or `never` to override the stream's age limit (2.11+); `null`: use the
-   * stream's setting.
+   * stream's setting. A copy passes on the text of its original.
    */
-  readonly ttl: number | 'never' | null;
+  readonly ttl: number | string | null;
 }
 
 export interface PublishArgs {
@@ -121,7 +121,7 @@ export function publicationHeaders(
     ['Nats-Msg-Id', id?.trim() ?? null],
     ['Nats-Expected-Last-Sequence', lastSequence === null ? null : String(lastSequence)],
     ['Nats-Expected-Last-Subject-Sequence', lastSubjectSequence === null ? null : String(lastSubjectSequence)],
-    ['Nats-TTL', ttl === null || ttl === 'never' ? ttl : `${ttl}s`],
+    ['Nats-TTL', typeof ttl === 'number' ? `${ttl}s` : ttl],
   ];
   return [...own.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])), ...headers];
 }

@@ -1,7 +1,9 @@
+import { treatmentsOf } from '#domain/copying/headers.ts';
 import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
 import { ok } from '#lib/result.ts';
 import { isReadable, textOf } from '#domain/messages/bodies/utf8.ts';
 import type { StreamMessage } from '#domain/messages/reading/messages.ts';
+import { asInTextArea, editedBytes } from './edited-text.ts';
 import type { HeaderLines, Publication } from './publish.ts';
 import { emptyDraft, publicationOf, type PublishDraft } from './publish-draft.ts';
 import { matchesStreamSubjects } from './publish-subject.ts';
@@ -38,13 +40,10 @@ export function withEditedId(
   return isEdit && id.startsWith(firstId(message)) ? { ...change, id: `${firstId(message)}-${unique}` } : change;
 }
 
-/** An unchanged text is sent as the stored bytes. An edited one keeps CRLF if every line of the message had it. */
 export function republicationOf(message: StreamMessage, draft: PublishDraft): Publication {
+  const publication = publicationOf(draft);
   const text = draft.file === null ? editableText(message.body) : null;
-  if (text === null) return publicationOf(draft);
-  if (draft.body === asInTextArea(text)) return { ...publicationOf(draft), body: message.body };
-  const isCrLf = text.includes('\r\n') && !/[\r\n]/.test(text.replaceAll('\r\n', ''));
-  return publicationOf(isCrLf ? { ...draft, body: draft.body.replaceAll('\n', '\r\n') } : draft);
+  return text === null ? publication : { ...publication, body: editedBytes(message.body, text, draft.body) };
 }
 
 /** The publisher's own headers: all but the orders to the server. */
@@ -104,8 +103,7 @@ function pairOf(line: string): HeaderLines[number] {
 
 const firstId = ({ seq, time }: StreamMessage) => `again-${String(seq)}-${String(time)}`;
 const lineOf = ([name, value]: HeaderLines[number]) => `${name}: ${value}`;
-const isOrder = (line: string) => /^\s*nats-/i.test(line);
-const asInTextArea = (text: string) => text.replace(/\r\n?/g, '\n');
+const isOrder = (line: string) => treatmentsOf(pairOf(line)[0]).publish !== 'kept';
 
 function editableText(body: Uint8Array): string | null {
   const text = body.length > maxEditedBytes ? null : textOf(body);

@@ -83,6 +83,9 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
                   { label: t('buckets:keys.revision'), value: formatCount(newest.revision) },
                   { label: t('buckets:keys.size'), value: formatBytes(newest.size) },
                   { label: t('buckets:keys.changed'), value: formatExact(newest.at) },
+                  ...(newest.ttl
+                    ? [{ label: t('buckets:keys.ttl'), value: t('buckets:keys.expires', { ttl: newest.ttl }) }]
+                    : []),
                 ]}
               />
               <div data-testid="key-body">

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { cleanup, render, screen } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
@@ -10,7 +10,6 @@ import { KeyWriteDialog } from './key-write-dialog.tsx';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('BUCKET'));
 const mebibyte = 1024 * 1024;
-const dialog = <KeyWriteDialog stream={stream} name="key" current={null} revision={0} onClose={() => undefined} />;
 
 let engine: EngineClient;
 beforeAll(async () => {
@@ -25,7 +24,10 @@ afterEach(() => {
 });
 
 /** Returns the account queries sent to the engine. */
-function show(): readonly unknown[] {
+function show(current: Uint8Array | null = null, name = 'key'): readonly unknown[] {
+  const dialog = (
+    <KeyWriteDialog stream={stream} name={name} current={current} revision={0} onClose={() => undefined} />
+  );
   const asked: unknown[] = [];
   engine = new EngineClient(
     () => ({
@@ -70,4 +72,16 @@ it('an unreadable file is reported, and another file can then be written', async
   await shown(/dump\.bin, 3/);
   await write();
   expect(asked).toMatchObject([{ args: { write: { value: new Uint8Array(3) } } }]);
+});
+
+it.for([
+  ['binary', [255, 0], '', [255, 0]],
+  ['lines', [97, 13, 10], 'a\nb\n', [97, 13, 10, 98, 13, 10]],
+] as const)('what was not touched of the value "%s" is written as it was', async ([name, current, typed, written]) => {
+  const asked = show(new Uint8Array(current), name);
+  if (typed !== '') fireEvent.change(screen.getByLabelText('Value (text)'), { target: { value: typed } });
+  await write();
+  expect((asked as [{ args: { write: { value: Uint8Array } } }]).map(({ args }) => [...args.write.value])).toEqual([
+    written,
+  ]);
 });

@@ -5,6 +5,7 @@ import { useId, useState } from 'react';
 import * as v from 'valibot';
 import { textOf } from '#domain/messages/bodies/utf8.ts';
 import { bodyOf, lacksContent } from '#domain/publishing/body-file.ts';
+import { editedBytes } from '#domain/publishing/edited-text.ts';
 import { isKey, isPortableKey } from '#domain/buckets/buckets.ts';
 import type { AccountQueryError } from '#domain/account/queries.ts';
 import { count, type Count } from '#domain/base/count.ts';
@@ -59,8 +60,8 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
   const form = useId();
   const ask = useRunAccountQuery();
   const question = useQuestion({ bucket: stream });
+  const text = current === null || current.length > maxTextBytes ? null : textOf(current);
   const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => {
-    const text = current === null || current.length > maxTextBytes ? null : textOf(current);
     const isTextMissing = current !== null && text === null;
     return { key: name, value: text ?? '', isTextMissing, type: '', file: null, expected: String(revision) };
   });
@@ -80,7 +81,8 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
     if (busy) return;
     setBusy(true);
     setProblem(null);
-    const bytes = encoded?.ok ? encoded.value : bodyOf(value, file);
+    const typed = current === null || file !== null ? bodyOf(value, file) : editedBytes(current, text ?? '', value);
+    const bytes = encoded?.ok ? encoded.value : typed;
     const wanted = expected.trim() === '' ? null : count(BigInt(expected.trim()));
     const seenAt = wanted === seen.revision && seen.at !== undefined && { seenAt: seen.at };
     const answer = await ask('keyWrite', {

@@ -1,6 +1,7 @@
 import { type StreamKey, accountInKey } from '#domain/base/ids.ts';
 import type { StreamMessage } from '#domain/messages/reading/messages.ts';
 import { type PublishDraft, headerLinesOf } from '#domain/publishing/publish-draft.ts';
+import { useTranslation } from '#ui/translate.ts';
 import { useEncoded, EditAsJson, EncodingField } from '#flows/messages/protobuf/encoding-field.tsx';
 /** Lets one message be typed as JSON and sent as Protobuf. `sent` is the draft with the encoded bytes as its file. */
 export function useDraftEncoding(
@@ -11,12 +12,14 @@ export function useDraftEncoding(
 ) {
   const { mode, subject, body, type, file } = draft;
   const origin = { account: accountInKey(stream), subject, headers: headerLinesOf(draft) };
-  const isTyped = mode === 'one' && file === null;
+  const { t } = useTranslation();
+  const isTyped = file === null && (mode === 'one' || type !== '');
+  const seriesFault = mode === 'many' && isTyped ? t('client:publish.notEncoded') : undefined;
   const encoded = useEncoded(origin.account, isTyped ? type : '', body);
   const stored = file === null ? (type === '' ? original?.body : undefined) : file.content.ok && file.content.value;
   return {
     sent: encoded?.ok ? { ...draft, file: { name: type, size: encoded.value.length, content: encoded } } : draft,
-    fault: encoded?.ok === false ? encoded.error : undefined,
+    fault: seriesFault ?? (encoded?.ok === false ? encoded.error : undefined),
     field: (
       <>
         {mode === 'one' && stored && (

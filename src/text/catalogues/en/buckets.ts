@@ -25,6 +25,8 @@ export default {
     revision: 'Revision',
     size: 'Size',
     changed: 'Updated',
+    ttl: 'TTL',
+    expires: '{{ttl}}, which starts again if you write a value here',
     operation: {
       put: 'put',
       delete: 'deleted',
@@ -57,7 +59,8 @@ export default {
     purgeBody: 'Deletes the key and all of its revisions. This cannot be undone.',
     purgeDo: 'Purge key',
     text: 'Value (text)',
-    notText: 'The current value is not text or is too long for this field. What you write here replaces it.',
+    notText:
+      'The current value is not text or is too long for this field. It stays unless you type another or choose a file.',
     valueUnknown: 'The value has not been loaded',
     valueReading: 'Loading the value…',
     file: 'Or from a file',

@@ -131,6 +131,7 @@ export default {
     mode: 'Publish mode',
     one: 'One message',
     many: 'Many messages',
+    notEncoded: 'A series cannot be encoded as Protobuf. Send it as text, or choose a file with the encoded message.',
     message: 'Message',
     subject: 'Subject',
     streamSubjects: 'Stream subjects: {{subjects}}',

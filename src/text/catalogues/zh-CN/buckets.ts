@@ -24,6 +24,8 @@ export default {
     revision: '修订版本',
     size: '大小',
     changed: '更新时间',
+    ttl: 'TTL',
+    expires: '{{ttl}}，在此写入值后会重新计时',
     operation: {
       put: '写入',
       delete: '已删除',
@@ -54,7 +56,7 @@ export default {
     purgeBody: '将删除该键及其所有修订版本。此操作无法撤销。',
     purgeDo: '清除键',
     text: '值（文本）',
-    notText: '当前值不是文本，或过长而无法在此显示。此处写入的内容会将其替换。',
+    notText: '当前值不是文本，或过长而无法在此显示。除非输入其他值或选择文件，否则它保持不变。',
     valueUnknown: '尚未加载值',
     valueReading: '正在加载值…',
     file: '或从文件加载',

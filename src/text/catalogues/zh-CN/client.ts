@@ -110,6 +110,7 @@ export default {
     lacking: '文件尚未读取',
   },
   publish: {
+    notEncoded: '一系列消息无法编码为 Protobuf。请以文本发送，或选择包含已编码消息的文件。',
     open: '发布…',
     title: '发布到 {{stream}}',
     lead: '每条消息通过账户连接发送一次，且只允许 {{stream}} 存储。',
