@@ -95,6 +95,11 @@ test('a stream is converted, and a mirror takes over from a site that fails', as
   await goTo(page, 'streams/APP/INVOICES_CONVERTING', 'central');
   await expect(page.getByText('This is the previous copy of INVOICES.')).toBeVisible(patient);
   await save(page, 'previous-copy');
+  await askApp(cluster, 'STREAM.PURGE.INVOICES', { seq: 13 });
+  await page.getByRole('button', { name: 'Delete the previous copy…' }).click();
+  await expect(dialog).toContainText('12 messages are only in this previous copy.');
+  await save(page, 'previous-copy-deletion');
+  await page.keyboard.press('Escape');
 
   await goTo(page, 'streams/APP/SALES_STANDBY', 'central');
   await expect(page.getByTestId('failover-loss')).toContainText('The mirror is copying', patient);

@@ -6,6 +6,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { commandMessageKey } from '#widgets/command-text.ts';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts.tsx';
 import { ConfirmationFields } from './confirmation-fields.tsx';
+import { PreviousCopyNotice, usePreviousCopy } from './handovers/previous-copy-notice.tsx';
 import { RequestAndCli } from './plan-view.tsx';
 import { TargetChoice, type TargetOption } from './target-choice.tsx';
 import { useCommandRun } from './use-command-run.ts';
@@ -27,6 +28,7 @@ export interface CommandDialogProps {
 export function CommandDialog({ initial, name, targets, onClose }: CommandDialogProps) {
   const { t } = useTranslation();
   const { command, answer, plan, phase, typed, choose, type, send } = useCommandRun(initial);
+  const previous = usePreviousCopy(command.kind === 'streamDelete' ? command.stream : null);
   const close = () => onClose(phase.kind !== 'plan');
   const outcome = phase.kind === 'done' && phase.answer.ok ? phase.answer.value : null;
   const hasBackupFailed = outcome?.kind === 'aborted' && outcome.reason === 'backupFailed';
@@ -39,7 +41,7 @@ export function CommandDialog({ initial, name, targets, onClose }: CommandDialog
       actions={
         <>
           <Button onClick={close}>{t(phase.kind === 'plan' ? 'actions:cancel' : 'actions:close')}</Button>
-          {phase.kind === 'plan' && plan !== null && (
+          {phase.kind === 'plan' && plan !== null && previous?.only !== 'comparing' && (
             <ConfirmCommandButton
               plan={plan}
               command={command}
@@ -53,6 +55,7 @@ export function CommandDialog({ initial, name, targets, onClose }: CommandDialog
       {phase.kind === 'plan' && (
         <div className="flex flex-col gap-4">
           <TargetChoice command={command} plan={plan} targets={targets} onChange={choose} />
+          {previous && <PreviousCopyNotice {...previous} />}
           <PlanOrPlaceholder answer={answer} />
           {plan !== null && <ConfirmationFields plan={plan} typed={typed} onType={type} />}
         </div>

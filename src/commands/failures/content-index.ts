@@ -5,6 +5,7 @@ import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts
 import type { DurationMs } from '#domain/base/time.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { ReplayTarget } from '#domain/failures/resend.ts';
+import { demandOf, type Demand } from '#domain/failures/routing.ts';
 import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { textFinder } from '#domain/messages/bodies/find-text.ts';
 import { groupedOnce } from '#lib/grouped-once.ts';
@@ -29,6 +30,7 @@ export interface Probe {
 export interface IndexEntry {
   /** That of the probe's target. `null`: the message names none. */
   readonly subject: string | null;
+  readonly demand: Demand;
   readonly size: number;
   readonly hasText: boolean;
   readonly probe: Probe;
@@ -77,7 +79,8 @@ export class ContentIndex {
         (await containsText(find, found));
       const subject = targetSubject(found, probe.target);
       if (!this.#entries.has(message)) budget.refusal ??= this.hold(message.stream, subject);
-      if (budget.refusal === null) this.#entries.set(message, { subject, size: sizeOf(found), hasText, probe });
+      if (budget.refusal === null)
+        this.#entries.set(message, { subject, demand: demandOf(found), size: sizeOf(found), hasText, probe });
     };
     for (const stream of new Set(unread.map((message) => message.stream))) {
       if (isOver()) break;

@@ -5,7 +5,7 @@ import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isReader } from '#domain/cluster/verification/readers.ts';
 import { filtersOf } from '#domain/config/consumer/fields.ts';
 import type { ResendError } from '#domain/failures/resend.ts';
-import { routerFor, type PublishDestination, type PublishRoute } from '#domain/failures/routing.ts';
+import { routerFor, type Demand, type PublishDestination, type PublishRoute } from '#domain/failures/routing.ts';
 import type { SkipReason, TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { matchesStreamSubjects } from '#domain/publishing/publish-subject.ts';
 import { isServerSubject } from '#domain/session/access/server-subject.ts';
@@ -41,17 +41,18 @@ export class Destinations {
   async routeOf(
     { stream, consumer }: Pick<TrackedMessage, 'stream' | 'consumer'>,
     subject: string | null,
+    demand: Demand,
   ): Promise<Result<PublishRoute | SkipReason, ResendError>> {
     if (subject === null || !isPublishSubject(subject)) return ok('noSubject');
     const into = consumer === null ? this.#listenerOf(stream, subject) : stream;
     if (into === undefined) return ok(isServerSubject(subject) ? 'serverSubject' : 'notListened');
     const known = this.#known.get(into);
-    if (known) return ok(known.router(subject));
+    if (known) return ok(known.router(subject, demand));
     const destination = await this.#read(into);
     if (!destination.ok) return destination;
     const router = routerFor(destination.value);
     this.#known.set(into, { at: this.deps.clock.now(), router });
-    return ok(router(subject));
+    return ok(router(subject, demand));
   }
 
   #listenerOf(source: StreamKey, subject: string): StreamKey | undefined {
@@ -81,7 +82,7 @@ export class Destinations {
         isPaused: facts.paused,
       }));
     const model = deps.model();
-    const { config, stored } = info.value;
-    return ok({ stream, config, stored, consumers, copiedTo: model ? host.copiesOf(stream, model) : [] });
+    const { config, unknown, stored } = info.value;
+    return ok({ stream, config, unknown, stored, consumers, copiedTo: model ? host.copiesOf(stream, model) : [] });
   }
 }

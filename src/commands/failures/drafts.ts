@@ -6,6 +6,7 @@ import { isKeptMessage } from '#domain/failures/copy-headers.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import { hasContents, selectedOf, type FailureSelection } from '#domain/failures/listing.ts';
 import type { ReplayTarget, ResendPlanning, ResendSource, ResendError } from '#domain/failures/resend.ts';
+import { demandOf, type Demand } from '#domain/failures/routing.ts';
 import {
   awaitsCopy,
   isDueForRemoval,
@@ -29,6 +30,7 @@ export interface DraftItem {
   readonly message: TrackedMessage | ReplayedMessage;
   /** `null`: it names none. `undefined`: the message is gone. */
   readonly subject: string | null | undefined;
+  readonly demand: Demand;
   readonly size: number;
 }
 
@@ -104,7 +106,7 @@ function trackedDraft(
     const unsent = messages.filter((message) => ledger.get(message) === message && !hasCopy(message));
     const items = unsent.filter(isWanted).map((message) => {
       const entry = index.get(message, probe);
-      return { message, subject: entry?.subject, size: entry?.size ?? 0 };
+      return { message, subject: entry?.subject, demand: entry?.demand ?? null, size: entry?.size ?? 0 };
     });
     return { kind: 'read', items, sentAlready: messages.filter(hasCopy).length };
   };
@@ -125,7 +127,7 @@ export function replayDraft({ deps, asker, index }: DraftReading, source: Replay
   const take = (sequence: Count, found: StoredMessage | null) => {
     const subject = found === null ? undefined : targetSubject(found, target);
     const message = { stream, sequence, time: found?.time ?? null, consumer: null, isRemoved: false, kept: null };
-    items.push({ message, subject, size: found === null ? 0 : sizeOf(found) });
+    items.push({ message, subject, demand: found && demandOf(found), size: found === null ? 0 : sizeOf(found) });
     const isUnchosen = only === null && from !== to && target.kind === 'original';
     if (isUnchosen && found !== null && isKeptMessage(found)) trouble ??= { kind: 'keptRange' };
     trouble ??= items.length > limit ? { kind: 'tooManyMessages', limit } : index.hold(stream, subject ?? null);

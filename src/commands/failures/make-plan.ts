@@ -27,9 +27,9 @@ export async function makePlan(
   const planned: PlannedMessage[] = [];
   const tracked = items.flatMap(({ message }) => ('id' in message ? [message] : []));
   const consumers = new Map<ConsumerKey, DestinationConsumer | undefined>();
-  for (const { message, subject } of items) {
+  for (const { message, subject, demand } of items) {
     if ('id' in message && isDueForRemoval(message) && !isUnsent(message) && !isOpen(message.state)) continue;
-    const route = subject === undefined ? ok('gone' as const) : await destinations.routeOf(message, subject);
+    const route = subject === undefined ? ok('gone' as const) : await destinations.routeOf(message, subject, demand);
     if (!route.ok) return route;
     planned.push({ message, route: route.value });
     if (message.consumer !== null && typeof route.value !== 'string' && !consumers.has(message.consumer))

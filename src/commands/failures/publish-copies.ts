@@ -1,7 +1,7 @@
 import { min, type Count } from '#domain/base/count.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import { isOpen } from '#domain/cluster/model/failure-state.ts';
-import { copyIdOf, resentHeaders } from '#domain/failures/copy-headers.ts';
+import { copyIdOf, resentHeaders, ttlOf } from '#domain/failures/copy-headers.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { ResendError } from '#domain/failures/resend.ts';
 import type { PublishDestination } from '#domain/failures/routing.ts';
@@ -75,7 +75,7 @@ function publicationOf({ message, contents, subject }: Copy, firstSentAt: LocalM
     id: copyIdOf(message, firstSentAt),
     lastSequence: null,
     lastSubjectSequence: null,
-    ttl: null,
+    ttl: ttlOf(contents),
   };
 }
 

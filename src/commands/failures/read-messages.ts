@@ -7,7 +7,7 @@ import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { ReplayTarget } from '#domain/failures/resend.ts';
 import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
-import { ok } from '#lib/result.ts';
+import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { getMessage } from '#commands/messages/message.ts';
@@ -34,6 +34,7 @@ export async function readTracked(deps: PipelineDeps, ledger: FailureLedger, mes
   // A message that was stored later is another one with the same sequence.
   const latest = (time ?? Infinity) + (message.consumer === null ? 0 : maxClockSkew);
   if (original.value !== null && original.value.time <= latest) return original;
+  if (ledger.convertedUntil.get(stream) === Infinity) return err({ kind: 'notSent', reason: 'heldByRun' });
   // A copy may have failed meanwhile, and have taken the original's place.
   if (message.sequence === sequence) ledger.change(message, { isRemoved: true });
   return ok(null);

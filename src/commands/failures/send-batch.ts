@@ -2,6 +2,7 @@ import type { StreamKey } from '#domain/base/ids.ts';
 import { isAgreed, isOffered } from '#domain/failures/agreement.ts';
 import { chooseWay, waysOf } from '#domain/failures/choose-way.ts';
 import type { ResendPlan, ResendTask, ResendError } from '#domain/failures/resend.ts';
+import { demandOf } from '#domain/failures/routing.ts';
 import { isUnsent, type TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
@@ -72,7 +73,8 @@ async function sortByWay(context: BatchContext, read: ReadonlyMap<TrackedMessage
   for (const [message, contents] of read) {
     if (served.has(message)) continue;
     const subject = contents && targetSubject(contents, task.target);
-    const routed = contents === null ? ok('gone' as const) : await destinations.routeOf(message, subject);
+    const routed =
+      contents === null ? ok('gone' as const) : await destinations.routeOf(message, subject, demandOf(contents));
     if (!routed.ok) return routed;
     const route = routed.value;
     const ways = waysOf(message, route, ledger);

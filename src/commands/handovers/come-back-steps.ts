@@ -8,7 +8,7 @@
 import { serverMs, type DurationMs } from '#domain/base/time.ts';
 import { failoverMarkIn, type FailoverMark } from '#domain/cluster/model/failover-mark.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
-import { headerValue } from '#domain/failures/copy-headers.ts';
+import { headerValue, isUnrepeatable } from '#domain/failures/copy-headers.ts';
 import type { SeenStream } from '#domain/handovers/plan.ts';
 import { limitsSubjects, mirrorSettings, objectIn, settingsIn, withFailoverMark } from '#domain/handovers/settings.ts';
 import type { HeaderLines } from '#domain/publishing/publish.ts';
@@ -130,6 +130,7 @@ function recoveredHeaders({ from }: HandoverContext, message: StoredMessage): He
 async function recover(context: HandoverContext, message: StoredMessage, promoted: SeenStream) {
   const { deps, to } = context;
   const { subject, body } = message;
+  if (isUnrepeatable(message)) stopStep('unrepeatable');
   if (limitsSubjects(promoted.settings)) {
     const latest = must(await getMessage(deps, to.place, { last_by_subj: subject }));
     if (latest !== null && latest.time > message.time && headerValue(latest, recoveredHeader) === null)

@@ -4,6 +4,7 @@ import type { SeenStream } from '#domain/handovers/plan.ts';
 import { limitsSubjects, objectIn } from '#domain/handovers/settings.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ComparedRange, DigestedMessage } from '#commands/verification/reader.ts';
+import { aligned, ReplicaDigests } from '#commands/verification/replica-digests.ts';
 import type { HandoverStream } from './handover-stream.ts';
 import { digestWindow } from './read-digests.ts';
 import { attempt, forEach, stopStep } from './step-error.ts';
@@ -124,21 +125,40 @@ async function compareWindow({ from, to }: HandoverContext, comparison: CopyComp
   const originals = await digestsOf(from, original, range);
   const firstSeq = comparison.skipsOlder ? (await to.look()).firstSeq : 0;
   const sought = originals.filter(({ seq }) => seq >= firstSeq);
-  const equal = Math.min(...copies.map((one) => equalPrefix(sought, one)));
-  const different = sought[equal];
-  return { equal, isDifferent: different !== undefined, next: different?.seq ?? endOf(range, [originals]) + 1 };
+  const [different] = lacking(sought, copies);
+  const equal = sought.filter(({ seq }) => seq < (different ?? Infinity)).length;
+  return { equal, isDifferent: different !== undefined, next: different ?? endOf(range, [originals]) + 1 };
 }
 
-/** How many of the originals, from the first on, are among the copies. Both are in the order of their sequences. */
-function equalPrefix(originals: readonly DigestedMessage[], copies: readonly DigestedMessage[]): number {
-  let at = 0;
-  const missing = originals.findIndex(({ seq, time, digest }) => {
-    while ((copies[at]?.seq ?? Infinity) < seq) at += 1;
-    const copy = copies[at];
-    // The two ways of reading round a time differently.
-    return copy?.seq !== seq || copy.digest !== digest || Math.abs(copy.time - time) > 1;
+/** The sequences of the originals that some copy does not have as they are. */
+function lacking(originals: readonly DigestedMessage[], copies: readonly (readonly DigestedMessage[])[]): number[] {
+  const sides = [originals, ...copies].map((messages) => {
+    const side = new ReplicaDigests();
+    for (const message of messages) side.add(message);
+    return side;
   });
-  return missing < 0 ? originals.length : missing;
+  return [...aligned(sides, originals.at(-1)?.seq ?? 0)].flatMap(({ seq, times, digests }) => {
+    const [time] = times;
+    // The two ways of reading round a time differently.
+    const isSame = (side: number) => digests[side] === digests[0] && Math.abs((times[side] ?? 0) - (time ?? 0)) <= 1;
+    return time === undefined || sides.every((_, side) => isSame(side)) ? [] : seq;
+  });
+}
+
+/** How many messages only the closed stream holds. The other is read last, so that what it loses meanwhile counts. */
+export async function countOnlyIn(closed: HandoverStream, other: HandoverStream): Promise<number> {
+  const [original, copy] = [await closed.look(), await other.find()];
+  if (copy === null) return original.messages;
+  let count = 0;
+  for (let from = Math.max(original.firstSeq, 1); from <= original.lastSeq;) {
+    const range = { from, to: original.lastSeq };
+    const originals = await digestsOf(closed, original, range);
+    const copies = await digestsOf(other, copy, { from, to: endOf(range, [originals]) });
+    const end = endOf(range, [originals, copies]);
+    count += lacking(originals, [copies]).filter((seq) => seq <= end).length;
+    from = end + 1;
+  }
+  return count;
 }
 
 /** In a failover or a return, a difference means that the mirror has not kept a message, which calls for other advice. */
@@ -161,7 +181,7 @@ export async function proveSuccessor(
   const originals = await digestsOf(from, original, range);
   const copies = await digestsOf(to, successor, range);
   const inBoth = originals.filter(({ seq }) => copies.some((one) => one.seq === seq));
-  if (equalPrefix(inBoth, copies) < inBoth.length) stopStep('streamGone');
+  if (lacking(inBoth, [copies]).length > 0) stopStep('streamGone');
 }
 
 /** A copy does not follow deletions and purges, so what was removed from the original meanwhile is removed here. */

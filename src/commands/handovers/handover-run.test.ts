@@ -41,6 +41,7 @@ function restarted(name: string, change: Partial<HandoverRecord> = {}) {
     deps: { clock, audit } as unknown as PipelineDeps,
     siteOf: () => scriptedSite(world) as HandoverSite,
     save: () => Promise.resolve(!disk.isFull),
+    handOn: () => Promise.resolve(),
     onChange: () => undefined,
     onError: (error: unknown) => expect.soft(error).toBeUndefined(),
   };

@@ -22,10 +22,10 @@ import { pauseConsumers, placeConsumers, resumeConsumers } from './consumer-step
 import { HandoverStream } from './handover-stream.ts';
 import { deleteOriginal, keepOriginal } from './last-steps.ts';
 import type { HandoverSite } from './site.ts';
-import { copyBySnapshot } from './snapshot-step.ts';
+import { copyBySnapshot, verifyOrCopyAgain } from './snapshot-step.ts';
 import { attempt, mayPass, stopStep, type HandoverAttempt } from './step-error.ts';
 import type { Step, HandoverContext } from './step.ts';
-import { closeOriginal, copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps.ts';
+import { closeOriginal, copyByMirror, detachMirror, openCopy } from './stream-steps.ts';
 import { awaitReplicas, reopen, takeBack } from './take-back.ts';
 
 export interface HandoverHost {
@@ -33,6 +33,8 @@ export interface HandoverHost {
   readonly siteOf: (cluster: string | null) => HandoverSite;
   /** Resolves with whether the record is on disk. */
   readonly save: (record: HandoverRecord) => Promise<boolean>;
+  /** Called when a conversion has taken its last step. */
+  readonly handOn: (record: HandoverRecord) => Promise<void>;
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -40,7 +42,7 @@ export interface HandoverHost {
 const steps: Readonly<Record<HandoverStep['name'], Step>> = {
   mirror: copyByMirror,
   snapshot: copyBySnapshot,
-  verify: verifyCopy,
+  verify: verifyOrCopyAgain,
   pause: pauseConsumers,
   close: closeOriginal,
   detach: detachMirror,
@@ -160,6 +162,7 @@ export class HandoverRun {
   async #step(signal: AbortSignal): Promise<StepOutcome> {
     const { step, steps: all } = this.#record;
     if (!(await this.#succeeds(this.#nextStep(), signal))) return 'stopped';
+    if (step === all.length - 1 && this.#record.kind === 'convert') await this.host.handOn(this.#record);
     // A step that is being taken back does not count, and neither does one that the next session has to repeat.
     if (this.runner.state === 'running') this.#note({ step: step + 1 });
     return step === all.length - 1 ? 'done' : 'more';

@@ -8,6 +8,7 @@ import { isStopped, type CopyBalance } from '#domain/cluster/balance/copies/copy
 import { failoverMarkIn } from '#domain/cluster/model/failover-mark.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
+import { headerValue } from '#domain/failures/copy-headers.ts';
 import { firstNeeded, floorOfSeen, isCarried, lacksFloor } from '#domain/handovers/consumers.ts';
 import type {
   ComeBackChoices,
@@ -30,6 +31,7 @@ import { namesPage } from '#wire/ops/account.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { mayCloseLink } from '#commands/messages/request-message.ts';
+import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
 import { firstUnshared } from './come-back-steps.ts';
 import { HandoverStream } from './handover-stream.ts';
 import type { HandoverSite } from './site.ts';
@@ -47,6 +49,8 @@ export interface PlanHost {
 
 /** A person is waiting, so a request is repeated only briefly (ms). */
 const timeout: DurationMs = 1000;
+/** So many of its last messages show whether a stream's publishers use IDs. */
+const idSample = 20;
 
 export function readPlan(host: PlanHost, choices: HandoverChoices): HandoverAttempt<OrderedPlan> {
   return attempt(() => {
@@ -72,12 +76,13 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Promi
   // Under traffic, a follower is reported as behind now and then.
   const stream = (await from.until(({ isSettled }) => isSettled)) ?? (await from.look());
   const copy = streamAt(host, legsOf(choices)[0]?.to ?? choices.to);
-  const [consumers, namesake, overlapping, quota, isLastGone, inflow] = await Promise.all([
+  const [consumers, namesake, overlapping, quota, isLastGone, idAge, inflow] = await Promise.all([
     from.consumers(),
     copy.find(),
     listenersOf(to, staysInAccount(choices) ? [] : textsIn(stream.settings['subjects'])),
     quotaOf(to, choices),
     isLastDeleted(host.deps, from, stream),
+    readIdAge(host.deps, from, stream),
     readInflow(from, stream, [stream.settings]),
   ]);
   const row = host.deps.model()?.streams.get(from.key);
@@ -85,6 +90,7 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Promi
     stream,
     consumers,
     isLastDeleted: isLastGone,
+    idAge,
     inflow,
     damaged: row ? damagedOn(row) : [],
     here: await from.site.facts(from.place),
@@ -117,9 +123,20 @@ async function isLastDeleted(
   { messages, firstSeq, lastSeq }: SeenStream,
 ): Promise<boolean> {
   if (messages === 0 || messages === lastSeq + 1 - firstSeq) return false;
+  if (await mayCloseLink(deps, stream.key)) return true;
+  // A later message may have taken its place.
   return (
-    (await mayCloseLink(deps, stream.key)) || must(await getMessage(deps, stream.place, { seq: lastSeq })) === null
+    must(await getMessage(deps, stream.place, { seq: lastSeq })) === null && (await stream.look()).lastSeq === lastSeq
   );
+}
+
+/** Messages that cannot be read count as having just come with IDs. */
+async function readIdAge(deps: PipelineDeps, { key, place }: HandoverStream, { lastSeq }: SeenStream) {
+  const last = { from: Math.max(1, lastSeq + 1 - idSample), upTo: lastSeq, filter: '' };
+  const read = await scanLeader(deps, place, { ...last, maxMessages: idSample, maxBytes: batchBytes }, deps.signal);
+  if (!read.ok) return 0;
+  const newest = read.value.messages.findLast((message) => headerValue(message, 'Nats-Msg-Id') !== null);
+  return newest ? deps.clock.now() - newest.time - (deps.model()?.streams.get(key)?.clockShift ?? 0) : null;
 }
 
 /** The streams in the same account and domain that listen on any of these subjects. */

@@ -2,8 +2,10 @@
 import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
+import { goWithSnapshot } from '#domain/handovers/consumers.ts';
 import type { SeenStream } from '#domain/handovers/plan.ts';
-import { closedSettings } from '#domain/handovers/settings.ts';
+import { closedSettings, settingsIn } from '#domain/handovers/settings.ts';
+import { isBucket } from '#domain/handovers/uncopied.ts';
 import { apiSubject } from '#collect/jetstream/client.ts';
 import { refusalOf } from '#collect/jetstream/errors.ts';
 import { ok } from '#lib/result.ts';
@@ -17,8 +19,9 @@ import { ownConnection } from '#commands/account/own-connection.ts';
 import { reserveConsumers } from './consumer-steps.ts';
 import { deleteCopy } from './delete-copy.ts';
 import type { HandoverStream } from './handover-stream.ts';
+import { verifyCopy } from './stream-steps.ts';
 import { attempt, must, stopStep, type HandoverAttempt } from './step-error.ts';
-import { closingToken, isLastLeg, settingsOfLeg, type Step, type HandoverContext } from './step.ts';
+import { closingToken, isByMirror, isLastLeg, settingsOfLeg, type Step, type HandoverContext } from './step.ts';
 
 const chunkSize = 128 * 1024;
 /** A transfer ends with its leader, and a restore right after a deletion of its name sometimes fails. */
@@ -36,10 +39,26 @@ export const copyBySnapshot: Step = async (context) => {
     await deleteCopy(context);
     const copied = await attempt(() => transfer(context, original));
     if (copied.ok) break;
-    if (transfers === maxTransfers || context.signal.aborted) stopStep(copied.error);
     await sleep(context.deps.clock, abandonTime, context.signal);
+    // What a restore has left could be read under the name that applications use.
+    if (transfers === maxTransfers) await attempt(() => deleteCopy(context));
+    if (transfers === maxTransfers || context.signal.aborted) stopStep(copied.error);
   }
   if (context.record.legs.length > 1 && isLastLeg(context.record)) await reserveConsumers(context);
+};
+
+/**
+ * The clients of a bucket purge old chunks and markers by its name, also from a copy that has that name and is not open yet.
+ * Nobody reads those, so the copy is made again.
+ */
+export const verifyOrCopyAgain: Step = async (context) => {
+  const mayRepeat = isBucket(settingsIn(context.record.old)) && !isByMirror(context.record);
+  for (let transfers = 1; ; transfers += 1) {
+    const verified = await attempt(() => verifyCopy(context));
+    if (verified.ok) return;
+    if (!mayRepeat || verified.error.kind !== 'differs' || transfers === maxTransfers) stopStep(verified.error);
+    await copyBySnapshot(context);
+  }
 };
 
 async function transfer(context: HandoverContext, original: SeenStream): Promise<void> {
@@ -47,13 +66,13 @@ async function transfer(context: HandoverContext, original: SeenStream): Promise
   const { account, domain, name } = from.place;
   const transport = must(ownConnection(deps, account));
   const snapshot = must(apiSubject(deps.apiPrefix(account, domain), ['STREAM', 'SNAPSHOT', name]));
-  const config = closedSettings(settingsOfLeg(record).to, closingToken(record, 'to'));
+  // Its followers would answer direct gets while they are still empty.
+  const config = { ...closedSettings(settingsOfLeg(record).to, closingToken(record, 'to')), allow_direct: false };
+  const withConsumers = goWithSnapshot(await from.consumers(), settingsIn(record.wanted));
   const begun = must(
     await to.changeOnce(['STREAM', 'RESTORE', to.place.name], { config, state: original.state }, restoreReply),
   );
 
-  // A work queue would remove what its consumers have acknowledged before it is compared.
-  const withConsumers = record.legs.length === 1 && config['retention'] === 'limits';
   const upload = new Upload(to, begun.deliverTo, (bytes) => report(Math.min(bytes, original.bytes), original.bytes));
   const received = await receiveSnapshot(
     transport,

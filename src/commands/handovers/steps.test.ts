@@ -42,7 +42,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
   const record = {
     id: 'run',
     kind,
-    legs: [{}],
+    legs: [{ to: { cluster: null } }],
     steps,
     step: steps.findIndex((one) => one.name === name),
     old: JSON.stringify(planned.old),

@@ -160,12 +160,12 @@ export const openCopy: Step = async (context) => {
   const isFailover = record.kind === 'failOver';
   const copy = await to.look();
   if (!takesWrites(copy.settings)) {
-    // The copy has each of the original's messages, so it has more only if some were removed from the original since.
-    if (!isFailover && copy.messages !== (await intactOriginal(context)).messages)
-      await context.save({ hasExtras: true });
+    if (!isFailover) await levelWithOriginal(context, copy);
     const mark = { origin: from.key, sequence: record.lastSeq, time: copy.lastTime ?? serverMs(0) };
-    const settings = openedSettings(copy.settings, settingsOfLeg(record).to);
-    await to.update(isFailover ? withFailoverMark(settings, mark) : settings);
+    const planned = settingsOfLeg(record).to;
+    const settings = openedSettings(copy.settings, planned);
+    const direct = planned['allow_direct'] === true && { allow_direct: true };
+    await to.update(isFailover ? withFailoverMark(settings, mark) : { ...settings, ...direct });
   }
   if (record.closedAt !== null) {
     tally(context, { pauses: [...record.tally.pauses, deps.clock.now() - record.closedAt] });
@@ -173,6 +173,16 @@ export const openCopy: Step = async (context) => {
   }
   if (context.record.hasExtras) await removeExtras(context, await intactOriginal(context));
 };
+
+/**
+ * The copy has each of the original's messages, so it has more only if some were removed from the original since. Those can
+ * be removed from a mirror only after its promotion.
+ */
+export async function levelWithOriginal(context: HandoverContext, copy: SeenStream): Promise<void> {
+  const original = await intactOriginal(context);
+  if (copy.messages === original.messages) return;
+  await (isByMirror(context.record) ? context.save({ hasExtras: true }) : removeExtras(context, original));
+}
 
 async function intactOriginal(context: HandoverContext): Promise<SeenStream> {
   const original = await stillClosed(context);

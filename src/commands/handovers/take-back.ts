@@ -1,5 +1,5 @@
 import { currentLeg, hasReached } from '#domain/handovers/course.ts';
-import { freshLeg } from '#domain/handovers/record.ts';
+import { freshLeg, mayOpenOriginal } from '#domain/handovers/record.ts';
 import { isMadeBy, openedSettings, takesWrites } from '#domain/handovers/settings.ts';
 import { releaseConsumers } from './consumer-steps.ts';
 import { deleteCopy } from './delete-copy.ts';
@@ -16,12 +16,15 @@ export const reopen: Step = async (context) => {
     const copy = await to.find();
     if (copy !== null && isMadeBy(record.id, copy.settings) && takesWrites(copy.settings)) stopStep('switched');
   }
+  if (hasReached(record, 'delete') && (await from.find()) === null) stopStep('switched');
   const { settings } = await from.look();
-  if (!takesWrites(settings)) await from.update(openedSettings(settings, settingsOfLeg(record).from));
+  const mayOpen = mayOpenOriginal(record);
+  if (mayOpen && !takesWrites(settings)) await from.update(openedSettings(settings, settingsOfLeg(record).from));
   const leg = currentLeg(record);
   if (leg === 0) await releaseConsumers(from, record.consumers);
   const step = record.steps.findIndex((one) => one.leg === leg);
-  context.note({ ...freshLeg, verifiedTo: record.verifiedTo, step, ...(leg === 0 && { consumers: [] }) });
+  const kept = { verifiedTo: record.verifiedTo, closedAt: mayOpen ? null : record.closedAt };
+  context.note({ ...freshLeg, ...kept, step, ...(leg === 0 && { consumers: [] }) });
 };
 
 /** Succeeds if a leg has a chance again, because its streams have all their replicas. */
@@ -37,6 +40,6 @@ export const takeBack: Step = async (context) => {
   const deleted = record.kind === 'convert' ? await attempt(() => deleteCopy(context)) : null;
   // A stream that somebody else has made under the copy's name is not this handover's to delete.
   if (deleted?.ok === false && deleted.error.kind !== 'nameTaken') stopStep(deleted.error);
-  const returning = { ...freshLeg, wanted: record.old, isReturning: true };
+  const returning = { ...freshLeg, closedAt: record.closedAt, wanted: record.old, isReturning: true };
   if (currentLeg(record) > 0) context.note(returning);
 };

@@ -3,7 +3,7 @@ import type { DurationMs } from '#domain/base/time.ts';
 import { withDifference, type Comparison, type Digests } from '#domain/cluster/verification/comparison.ts';
 import { err, ok } from '#lib/result.ts';
 import type { DigestedMessage, ReplicaReader, ComparedRange, Tried } from './reader.ts';
-import { ReplicaDigests } from './replica-digests.ts';
+import { aligned, ReplicaDigests } from './replica-digests.ts';
 
 /*
  * Replicas are read one after another while the stream changes, so their digests differ wherever a message was stored or
@@ -83,15 +83,14 @@ function rangeComparer({ servers, lastSeq, rangeSize, read, pace, look }: Compar
     if (!now.ok) return now;
     const differences: Differences = new Map();
     let messages = 0;
-    for (;;) {
-      const { seq, time } = held.reduce((first, one) => (one.seq < first.seq ? one : first));
-      if (seq > to) return ok({ to, messages, differences });
-      const digests = held.map((one) => one.take(seq));
+    for (const { seq, times, digests } of aligned(held, to)) {
+      const time = times.find((one) => one !== undefined) ?? Infinity;
       const isNew = seq > lastSeq && seq <= now.value.lastSeq;
       if (isNew || (time < now.value.expiring && digests.includes(undefined))) continue;
       messages += 1;
       if (digests.some((digest) => digest !== digests[0])) differences.set(seq, digests);
     }
+    return ok({ to, messages, differences });
   };
 }
 

@@ -1,3 +1,5 @@
+import { treatmentsOf } from '#domain/copying/headers.ts';
+
 /**
  * 53 bits of a message's subject, headers and body. It finds damage, not forgery: a cryptographic hash in JavaScript
  * would take several times as long as the read.
@@ -25,7 +27,7 @@ export function digestOfDelivered(
   headers: readonly (readonly [string, string])[],
   body: Uint8Array,
 ): number {
-  const kept = headers.filter(([name]) => !name.startsWith('Nats-Expected-') && !name.startsWith('Nats-Batch-'));
+  const kept = headers.filter(([name]) => !name.startsWith('Nats-') || treatmentsOf(name).mirror === 'kept');
   return digestOf(subject, kept.join('\n'), body);
 }
 

@@ -27,3 +27,20 @@ export class ReplicaDigests {
     return this.seq === seq ? this.#digests[this.#taken++] : undefined;
   }
 }
+
+/** One sequence, with what each side has there. `undefined`: nothing. */
+export interface AlignedMessage {
+  readonly seq: number;
+  readonly times: readonly (number | undefined)[];
+  readonly digests: readonly (number | undefined)[];
+}
+
+/** Empties the queues side by side, up to a sequence. Every comparison of streams or replicas is made of this. */
+export function* aligned(sides: readonly ReplicaDigests[], to: number): Generator<AlignedMessage> {
+  for (;;) {
+    const { seq } = sides.reduce((first, one) => (one.seq < first.seq ? one : first));
+    if (seq > to) return;
+    const times = sides.map((one) => (one.seq === seq ? one.time : undefined));
+    yield { seq, times, digests: sides.map((one) => one.take(seq)) };
+  }
+}

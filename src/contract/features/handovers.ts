@@ -51,6 +51,13 @@ export const handoversContract = {
     value: typed<Result<HandoverPlan, HandoverError>>(),
     audit: 'readsOnly',
   }),
+  /** Reads both streams, and responds with the number of messages that only the previous copy holds. */
+  comparePreviousCopy: operation({
+    access: handingOver,
+    args: v.object({ stream }),
+    value: typed<Result<number, HandoverError>>(),
+    audit: 'readsOnly',
+  }),
   /** Responds with the handover's id. Its audit entry ends when it does. `removes`: the confirmed plan removes messages. */
   startHandover: operation({
     access: handingOver,

@@ -4,6 +4,7 @@ import { hasFeature, isKnownToLack, type Version } from '#domain/base/version.ts
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { readStreamConfig, streamRequest } from '#domain/config/stream/wire.ts';
+import { settingsWhere } from '#domain/copying/settings.ts';
 import type { BackupFacts } from './backup.ts';
 
 /** The settings that can be changed when restoring a stream. */
@@ -89,6 +90,8 @@ export function restoreCommand(
  */
 function copyOf(config: StreamConfig, { name, subjects }: RestoreDraft): StreamConfig {
   const metadata = Object.fromEntries(Object.entries(config.metadata).filter(([key]) => !key.startsWith('conclave.')));
-  const copy = { ...config, name, metadata, mirror: null, mirrorDirect: false, sources: [], republish: null };
+  const dropped = settingsWhere(({ restore }) => restore === 'dropped');
+  const kept = Object.entries(streamRequest(config)).filter(([setting]) => !dropped.includes(setting));
+  const copy = { ...readStreamConfig(Object.fromEntries(kept)).config, name, metadata };
   return subjects === 'own' || config.subjects.length === 0 ? { ...copy, subjects: [name], maxAge: 0 } : copy;
 }

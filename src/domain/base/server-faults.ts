@@ -30,8 +30,6 @@ export const faults = {
   updateForgotten: [{ from: '2.11.0', fixed: '2.12.3' }],
   /** Only the leader rejects a switch to Interest retention over a consumer's replicas; the others apply it. */
   followersSwitchRetention: [{ fixed: '2.15.0' }],
-  /** A server that crashes soon after a mirror's promotion may stop its replica. */
-  promotionStops: [{ fixed: '2.15.0' }],
   /**
    * A new replica of an interest stream can run without the stream's consumers, and discard messages as unwanted.
    * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L10858

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { HeaderLines } from '#domain/publishing/publish.ts';
-import { carriedHeaders, headerValue, originalsOf } from './copy-headers.ts';
+import { carriedHeaders, headerValue, keptMeaning, originalsOf } from './copy-headers.ts';
+import { demandOf } from './routing.ts';
 
 function messageWith(text: string) {
   const lines = text === '' ? [] : text.split(', ');
@@ -19,6 +20,17 @@ it.each([
   ['Conclave-Stream: S, Nats-Msg-Id: again', ''],
 ])('a copy of "%s" carries "%s"', (original, carried) => {
   expect(textOf(carriedHeaders(messageWith(original)))).toBe(carried);
+});
+
+it.each([
+  ['Nats-Msg-Id: a, Nats-Rollup: sub', null],
+  ['Nats-TTL: 5s', 'ttl'],
+  ['Nats-Marker-Reason: MaxAge, Nats-TTL: 5s', 'unrepeatable'],
+  ['Nats-Schedule: @hourly', 'unrepeatable'],
+  ['Nats-Of-Tomorrow: 1', 'unrepeatable'],
+])('a message with "%s" asks a copy for %s, also after it was kept', (lines, demand) => {
+  const kept = textOf([['Conclave-Failure', 'terminated'], ...keptMeaning(messageWith(lines))]);
+  expect([demandOf(messageWith(lines)), demandOf(messageWith(kept))]).toEqual([demand, demand]);
 });
 
 it('takes the last value of a header, in any case of its name', () => {

@@ -1,6 +1,7 @@
 import { count, type Count } from '#domain/base/count.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
+import { treatmentsOf } from '#domain/copying/headers.ts';
 import type { StreamMessage } from '#domain/messages/reading/messages.ts';
 import type { HeaderLines } from '#domain/publishing/publish.ts';
 import { ownHeaders } from '#domain/publishing/republish.ts';
@@ -27,6 +28,29 @@ export function carriedHeaders(message: WithHeaders): HeaderLines {
   const isCopy = headerValue(message, 'Conclave-Stream') !== null;
   const id = headerValue(message, isCopy ? originalId : 'Nats-Msg-Id');
   return id === null ? own : [...own, [originalId, id]];
+}
+
+/** A kept message has what its original's meaning rests on under these names, where no server acts on it. */
+const [keptTtl, keptRefusal] = ['Conclave-TTL', 'Conclave-Unrepeatable'];
+
+/** Whether a second publish would mean something else, as with a delete marker or a schedule. */
+export function isUnrepeatable(message: Pick<StreamMessage, 'headers'>): boolean {
+  const { headers } = message;
+  const isRefused = ([name]: HeaderLines[number]) => name === keptRefusal || treatmentsOf(name).publish === 'refused';
+  return headers.kind === 'read' && headers.fields.some(isRefused);
+}
+
+/** As its publisher wrote it. A copy lives for as long as its original was meant to. */
+export function ttlOf(message: Pick<StreamMessage, 'headers'>): string | null {
+  return headerValue(message, isKeptMessage(message) ? keptTtl : 'Nats-TTL');
+}
+
+export function keptMeaning(message: Pick<StreamMessage, 'headers'>): HeaderLines {
+  const ttl = ttlOf(message);
+  return [
+    ...(ttl === null ? [] : [[keptTtl, ttl] as const]),
+    ...(isUnrepeatable(message) ? [[keptRefusal, 'true'] as const] : []),
+  ];
 }
 
 /** Whether it is the copy of a failed message in the stream that keeps those. */

@@ -59,6 +59,6 @@ it.each([
 ])('after its stream is deleted, a message with the kept copy %s is listed %i times', (kept, listed) => {
   const { ledger, message } = failed();
   ledger.change(message, { kept });
-  forgetStream(ledger, stream);
+  forgetStream(ledger, stream, 0);
   expect(ledger.failures).toHaveLength(listed);
 });

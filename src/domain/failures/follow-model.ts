@@ -23,6 +23,7 @@ export function followModel(ledger: FailureLedger, model: ClusterModel, listenin
   for (const failure of ledger.failures) {
     const { stream, sequence, kept, attempt } = failure;
     const source = model.streams.get(stream);
+    if ((source?.asOf ?? 0) <= (ledger.convertedUntil.get(stream) ?? -1)) continue;
     if (!failure.isRemoved && (isOfEarlierStream(failure, source) || startsAfter(source, sequence)))
       ledger.change(failure, { isRemoved: true });
     if (kept !== null && startsAfter(keepOf(stream), kept)) ledger.change(failure, { kept: null, isMissed: true });
@@ -35,7 +36,8 @@ export function followModel(ledger: FailureLedger, model: ClusterModel, listenin
 }
 
 /** A stream of the same name would use the same sequences for other messages. Only what is kept elsewhere stays listed. */
-export function forgetStream(ledger: FailureLedger, deleted: StreamKey): void {
+export function forgetStream(ledger: FailureLedger, deleted: StreamKey, at: number): void {
+  if (at <= (ledger.convertedUntil.get(deleted) ?? -1)) return;
   for (const failure of ledger.failures) {
     if (failure.stream !== deleted) {
       if (failure.kept !== null && keepStreamOf(failure.stream) === deleted) ledger.change(failure, { kept: null });
@@ -44,9 +46,11 @@ export function forgetStream(ledger: FailureLedger, deleted: StreamKey): void {
   }
 }
 
-/** Whether its stream has been created again since it failed. */
+/** Whether its stream has been created again since it failed, and not from a copy of its messages. */
 export function isOfEarlierStream({ time }: Pick<FailedMessage, 'time'>, stream: StreamModel | undefined): boolean {
-  return (stream?.created ?? 0) > (time ?? Infinity) + maxClockSkew;
+  const latest = (time ?? Infinity) + maxClockSkew;
+  const oldest = stream?.state?.messages === 0 ? null : stream?.state?.firstTime;
+  return (stream?.created ?? 0) > latest && (oldest ?? Infinity) > latest;
 }
 
 function startsAfter(stream: StreamModel | undefined, sequence: FailedMessage['sequence']): boolean {

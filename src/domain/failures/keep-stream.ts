@@ -9,7 +9,7 @@ import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-mo
 import { streamConfig, type StreamConfig } from '#domain/config/stream/fields.ts';
 import type { StreamMessage } from '#domain/messages/reading/messages.ts';
 import type { HeaderLines } from '#domain/publishing/publish.ts';
-import { carriedHeaders, headerValue } from './copy-headers.ts';
+import { carriedHeaders, headerValue, keptMeaning } from './copy-headers.ts';
 import type { FailedMessage, TrackedMessage } from './tracked-message.ts';
 
 /** The bounds of the stream that keeps copies. At either of them, its oldest copies go. */
@@ -68,6 +68,7 @@ export function keptHeaders(failure: FailedMessage, original: Omit<StreamMessage
   const { stream, consumer, sequence, event, deliveries, why } = failure;
   return [
     ...carriedHeaders(original),
+    ...keptMeaning(original),
     ['Conclave-Stream', streamPlace(stream).name],
     ['Conclave-Consumer', consumerPlace(consumer).name],
     [sequenceHeader, String(sequence)],

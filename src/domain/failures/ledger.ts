@@ -49,6 +49,8 @@ export class FailureLedger {
   onFailure: (failure: TrackedMessage) => void = () => undefined;
   /** How many unsettled failures of each account were dropped for lack of room. */
   readonly overflow = new Map<AccountId, number>();
+  /** When a conversion last deleted and created each stream again, with its messages. `Infinity`: it is doing so. */
+  readonly convertedUntil = new Map<StreamKey, number>();
   readonly #accounts = new Map<AccountId, { lastId: number; readonly byId: Map<number, TrackedMessage> }>();
   readonly #books = new Map<ConsumerKey, ConsumerBook>();
   readonly #replayed = new Set<TrackedMessage>();
@@ -105,7 +107,7 @@ export class FailureLedger {
 
   addReplayed(stream: StreamKey, sequence: Count, at: LocalMs, time: ServerMs | null): TrackedMessage {
     const noFailure = { consumer: null, event: null, deliveries: null, why: null, time };
-    return this.#add({ ...untouched, ...noFailure, account: streamPlace(stream).account, stream, sequence, at });
+    return this.add({ ...untouched, ...noFailure, account: streamPlace(stream).account, stream, sequence, at });
   }
 
   change(message: TrackedMessage, change: LedgerChange): void {
@@ -148,7 +150,7 @@ export class FailureLedger {
     for (const message of earlier) {
       const { attempt } = message;
       const wasOnItsWay = attempt?.outcome === 'sending';
-      this.#add(wasOnItsWay ? { ...message, attempt: { ...attempt, outcome: 'inDoubt' } } : message);
+      this.add(wasOnItsWay ? { ...message, attempt: { ...attempt, outcome: 'inDoubt' } } : message);
     }
     this.journal = journal;
     for (const { consumer, sequence, event, deliveries, why, at, time } of own)
@@ -160,7 +162,7 @@ export class FailureLedger {
     const { account, stream } = this.#bookOf(consumer);
     // Spreading would take as long as all the rest, and failures come in bursts.
     const message = { account, stream, consumer, sequence, event, deliveries, why, at, time };
-    this.onFailure(this.#add(Object.assign(message, untouched, { isRemoved: isRemoval(report) })));
+    this.onFailure(this.add(Object.assign(message, untouched, { isRemoved: isRemoval(report) })));
     const ofConsumers = surplusConsumersOf(this.#books).flatMap(({ bySequence }) => [...new Set(bySequence.values())]);
     for (const one of ofConsumers.length > 0 ? ofConsumers : surplusOf(this.#failures)) {
       if (!isSettled(one.state)) this.overflow.set(one.account, (this.overflow.get(one.account) ?? 0) + 1);
@@ -191,7 +193,8 @@ export class FailureLedger {
     });
   }
 
-  #add(given: Omit<SavedMessage, 'id'> & { readonly id?: number }): TrackedMessage {
+  /** Without an id, the message gets the next of its account. */
+  add(given: Omit<SavedMessage, 'id'> & { readonly id?: number | undefined }): TrackedMessage {
     const ofAccount = this.#accounts.get(given.account) ?? { lastId: 0, byId: new Map<number, TrackedMessage>() };
     this.#accounts.set(given.account, ofAccount);
     const id = given.id ?? ofAccount.lastId + 1;

@@ -8,7 +8,7 @@ import { chooseWay, waysOf } from './choose-way.ts';
 import { FailureLedger } from './ledger.ts';
 import type { DirectOffer } from './resend.ts';
 import { countPlan } from './resend-plan.ts';
-import { routerFor, type DestinationConsumer, type PublishDestination } from './routing.ts';
+import { routerFor, type Demand, type DestinationConsumer, type PublishDestination } from './routing.ts';
 
 const streamOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const keyOf = (name: string) => consumerKey(streamOf('S'), consumerName(name));
@@ -28,16 +28,22 @@ interface Case {
   readonly consumers?: readonly DestinationConsumer[];
   readonly isMirrored?: true;
   readonly isKept?: true;
+  readonly demand?: Demand;
+  readonly unknown?: PublishDestination['unknown'];
   /** The consumers that have failed the message with sequence 5. */
   readonly failedBy?: readonly string[];
 }
 
 /** A stream with 10 messages of 100 bytes. */
-function given({ config, consumers = [consumer('A')], isMirrored, isKept, failedBy = ['A'] }: Case, subject = 's.a') {
+function given(
+  { config, consumers = [consumer('A')], isMirrored, isKept, failedBy = ['A'], demand, unknown = [] }: Case,
+  subject = 's.a',
+) {
   const times = { firstTime: null, lastTime: null, at: null };
   const destination: PublishDestination = {
     stream: streamOf('S'),
     config: streamConfig({ name: 'S', subjects: ['s.*'], ...config }),
+    unknown,
     stored: { messages: 10, bytes: 1000, firstSeq: 1, lastSeq: 10, subjectCount: 1, consumerCount: 1, ...times },
     consumers,
     copiedTo: isMirrored ? [streamOf('MIRROR')] : [],
@@ -47,7 +53,7 @@ function given({ config, consumers = [consumer('A')], isMirrored, isKept, failed
   for (const name of failedBy) ledger.report({ ...report, consumer: keyOf(name) });
   const message = ledger.failures[0]!;
   if (isKept) ledger.change(message, { kept: 1 });
-  const route = routerFor(destination)(subject);
+  const route = routerFor(destination)(subject, demand);
   const planned = ledger.failures.map((one) => ({ message: one, route }));
   const plan = (isDirect = false, offer: DirectOffer = { kind: 'offered' }) => ({
     ...countPlan(planned, { isDirect, removesOriginals: true, rate: null }, ledger, () => offer),
@@ -79,6 +85,12 @@ describe('the way of a message', () => {
     ['other subjects', { config: { subjects: ['t.*'] } }, 'notListened', 'direct'],
     ['a sealed stream', { config: { sealed: true } }, 'sealed', 'direct'],
     ['a stream that does not acknowledge', { config: { noAck: true } }, 'noAck', 'direct'],
+    ['a counter', { config: { allowMsgCounter: true } }, 'setting', 'direct'],
+    ['an unknown setting', { unknown: [{ path: ['of_tomorrow'], value: true }] }, 'setting', 'direct'],
+    ['an unknown setting that is off', { unknown: [{ path: ['of_tomorrow'], value: 0 }] }, 'publish', 'publish'],
+    ['a TTL', { demand: 'ttl', config: { allowMsgTtl: true } }, 'publish', 'publish'],
+    ['a TTL that the stream would ignore', { demand: 'ttl' }, 'unrepeatable', 'direct'],
+    ['a delete marker', { demand: 'unrepeatable' }, 'unrepeatable', 'direct'],
     ['a bucket', { config: { name: 'KV_b' } }, 'bucket', 'direct'],
   ])('with %s', (_, situation, usual, direct) => {
     const { ways } = given(situation);

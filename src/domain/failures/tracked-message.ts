@@ -64,6 +64,8 @@ export const skipReasons = [
   'bucket',
   'sealed',
   'noAck',
+  'setting',
+  'unrepeatable',
   'noDirect',
   'badHeaders',
   'tooLarge',

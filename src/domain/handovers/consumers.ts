@@ -103,3 +103,13 @@ export function unfitForQueue(consumers: readonly Pick<SeenConsumer, 'name' | 's
     )
     .map(({ name }) => name);
 }
+
+/**
+ * Whether a snapshot can take these consumers along, with their settings as they are. A short-lived one is not paused, and
+ * would deliver from both streams. A work queue would remove what they have acknowledged before it is compared.
+ */
+export function goWithSnapshot(consumers: readonly Pick<SeenConsumer, 'settings'>[], stream: JsonObject): boolean {
+  const fits = ({ settings }: Pick<SeenConsumer, 'settings'>) =>
+    heldSettings(settings, stream)['num_replicas'] === Number(settings['num_replicas'] ?? 0);
+  return stream['retention'] !== 'workqueue' && consumers.every((one) => isCarried(one) && fits(one));
+}

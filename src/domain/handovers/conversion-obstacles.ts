@@ -4,10 +4,10 @@ import { isClosed } from '#domain/base/closed-subject.ts';
 import { hasFeature, isOlderLine } from '#domain/base/version.ts';
 import { firstNeeded, isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers.ts';
 import { couldDisplace, unreadOf } from './pause-room.ts';
-import { specialFeatures } from './plain-stream.ts';
 import { remarksOf, type ObstacleCode } from './plan.ts';
 import type { ConversionDraft } from './plan-conversion.ts';
 import { textsIn } from './settings.ts';
+import { isBucket, uncopiedBy } from './uncopied.ts';
 
 /** What keeps a conversion from being done safely. */
 export function conversionObstacles(
@@ -18,8 +18,23 @@ export function conversionObstacles(
   const old = stream.settings;
   const { storage, retention, replicas } = choices;
   const [name, newName] = [streamPlace(choices.stream).name, streamPlace(choices.to.stream).name];
-  const special = specialFeatures(old);
-  if (special.length > 0) return remarksOf<ObstacleCode>([['notPlain', special]]);
+  const carried = facts.consumers.filter(isCarried);
+  const [ruledOut] = remarksOf<ObstacleCode>([
+    ['copies', old['mirror'] !== undefined],
+    ['sealed', old['sealed'] === true],
+    [
+      'notCopied',
+      uncopiedBy(
+        'snapshot',
+        [old],
+        carried.map(({ settings }) => settings),
+      ),
+    ],
+    ['bucketChanges', isBucket(old) && (name !== newName || retention !== old['retention'])],
+    ['countersChange', old['allow_msg_counter'] === true && retention !== 'limits'],
+    ['notByMirror', way === 'mirror' ? uncopiedBy(way, [old]) : []],
+  ]);
+  if (ruledOut) return [ruledOut];
   const staysPut = staysInAccount && name === newName;
   const needsNewStream =
     !staysPut || storage !== old['storage'] || (retention === 'workqueue') !== (old['retention'] === 'workqueue');
@@ -27,7 +42,6 @@ export function conversionObstacles(
     const isEdit = retention !== old['retention'] || replicas !== old['num_replicas'];
     return remarksOf<ObstacleCode>([[isEdit ? 'editable' : 'noChange', true]]);
   }
-  const carried = facts.consumers.filter(isCarried);
   const feeds = facts.consumers.filter(isFeed).map((one) => one.name);
   const dropped = facts.consumers.filter((one) => !isCarried(one) && !isFeed(one)).map((one) => one.name);
   // Before 2.15, a snapshot consists of the files of the store, which have the stream's name in their checksums.
@@ -46,9 +60,8 @@ export function conversionObstacles(
       isSupported && way === 'snapshot' && needsMessageFormat && !hasFeature(here.version, 'messageBackups'),
     ],
     ['targetOlder', isSupported && isTargetOlder],
-    ['copies', old['mirror'] !== undefined],
+    ['idsTooYoung', way === 'mirror' && (facts.idAge ?? Infinity) < Number(old['duplicate_window'] ?? 0) / 1e6],
     ['isCopied', facts.copies.length > 0 ? facts.copies : feeds],
-    ['sealed', old['sealed'] === true],
     ['isClosed', isClosed(textsIn(old['subjects']))],
     ['unsettled', !stream.isSettled],
     ['damaged', facts.damaged],

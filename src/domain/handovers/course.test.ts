@@ -27,6 +27,17 @@ it('a conversion that keeps its name can be taken back before each of its two sw
   ]);
 });
 
+it('one by two snapshots keeps its temporary stream closed', () => {
+  expect(course('convert', conversionSteps('snapshot', 2)).slice(3, 9)).toEqual([
+    'verify closed holds takeBack',
+    'delete switching holds',
+    'close closed holds takeBack',
+    'snapshot closed holds takeBack',
+    'verify closed holds takeBack',
+    'open switching holds',
+  ]);
+});
+
 it('a failover can be taken back until the mirror stops mirroring', () => {
   expect(course('failOver', failoverSteps(true))).toEqual([
     'pause inOld holds takeBack',

@@ -6,13 +6,14 @@ type Course = Pick<Handover, 'kind' | 'steps' | 'step'>;
 
 const inLeg = (leg: number, names: readonly StepName[]) => names.map((name) => ({ name, leg }));
 
+/** The temporary stream of two snapshots stays closed, so applications only ever write to a stream of their own name. */
 export function conversionSteps(way: 'mirror' | 'snapshot', legs: number): readonly HandoverStep[] {
   return Array.from({ length: legs }, (_, leg) => {
     const pause: StepName[] = leg === 0 ? ['pause'] : [];
-    const consumers: StepName[] = leg === legs - 1 ? ['place', 'resume'] : [];
     const copy: StepName[] =
       way === 'mirror' ? ['mirror', 'verify', ...pause, 'close'] : [...pause, 'close', 'snapshot', 'verify'];
-    return inLeg(leg, [...copy, 'open', ...consumers, leg === legs - 1 ? 'keep' : 'delete']);
+    if (leg === legs - 1) return inLeg(leg, [...copy, 'open', 'place', 'resume', 'keep']);
+    return inLeg(leg, way === 'mirror' ? [...copy, 'open', 'delete'] : [...copy, 'delete']);
   }).flat();
 }
 
@@ -42,6 +43,11 @@ function hasPassed(course: Course, name: StepName): boolean {
   return hasReached(course, name) && course.steps[course.step]?.name !== name;
 }
 
+/** The step of the current leg after which the stream that gives cannot be used again. */
+export function switchOf(course: Course): 'open' | 'delete' {
+  return course.steps.some(({ name, leg }) => name === 'open' && leg === currentLeg(course)) ? 'open' : 'delete';
+}
+
 /** Whether publishers or consumers are waiting for the handover to go on. */
 export function holdsApplications({ kind, steps, step }: Course): boolean {
   if (kind === 'comeBack') return false;
@@ -54,7 +60,7 @@ export function isBeforeSwitch(course: Course & Pick<Handover, 'state'>): boolea
   if (course.kind === 'comeBack') return !hasReached(course, 'delete');
   if (course.kind === 'failOver') return !hasReached(course, 'detach');
   // A switch that has stopped may not have happened. Taking it back looks at the copy first.
-  return !(course.state === 'stopped' ? hasPassed : hasReached)(course, 'open');
+  return !(course.state === 'stopped' ? hasPassed : hasReached)(course, switchOf(course));
 }
 
 export function isOver({ state }: Pick<Handover, 'state'>): boolean {
@@ -79,6 +85,6 @@ export function whereabouts(handover: Course & Pick<Handover, 'state'>) {
   if (hasPassed(handover, 'keep')) return 'converted';
   if (hasPassed(handover, 'open')) return handover.kind === 'failOver' ? 'promoted' : 'switched';
   if (hasReached(handover, 'detach')) return 'promoting';
-  if (hasReached(handover, 'open')) return 'switching';
+  if (hasReached(handover, switchOf(handover))) return 'switching';
   return hasReached(handover, 'close') ? 'closed' : 'inOld';
 }

@@ -105,6 +105,7 @@ export const simpleTroubles = [
   'unread',
   'otherStream',
   'tooManyStranded',
+  'unrepeatable',
 ] as const;
 
 /** Why a handover has stopped. */

@@ -4,16 +4,9 @@ import type { FailoverMark } from '#domain/cluster/model/failover-mark.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import { comeBackSteps } from './course.ts';
 import type { ComeBackChoices } from './handover.ts';
-import { specialFeatures } from './plain-stream.ts';
-import {
-  remarksOf,
-  type HandoverPlan,
-  type NoteCode,
-  type ObstacleCode,
-  type OrderedPlan,
-  type SeenStream,
-} from './plan.ts';
-import { limitsSubjects, mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings.ts';
+import { notesOn, remarksOf, type HandoverPlan, type ObstacleCode, type OrderedPlan, type SeenStream } from './plan.ts';
+import { mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings.ts';
+import { uncopiedBy } from './uncopied.ts';
 
 export interface ComeBackFacts {
   readonly mark: FailoverMark;
@@ -39,7 +32,7 @@ export function planComeBack({ stream, until }: ComeBackChoices, facts: ComeBack
   const canMirror = here.account === there.account && promoted.settings['retention'] === 'limits';
   const transforms = after > 0 && promoted.settings['subject_transform'] !== undefined;
   const special = [
-    ...specialFeatures(origin.settings, promoted.settings),
+    ...uncopiedBy('recovery', [origin.settings, promoted.settings]),
     ...(transforms ? ['subject_transform'] : []),
   ];
   const obstacles = remarksOf<ObstacleCode>([
@@ -54,15 +47,13 @@ export function planComeBack({ stream, until }: ComeBackChoices, facts: ComeBack
     steps: comeBackSteps(until, facts.canPause),
     figures: { kind: 'comeBack', after, isClosed: !takesWrites(origin.settings) },
     consumers: 0,
+    redelivered: 0,
     obstacles,
-    notes: remarksOf<NoteCode>([
-      ['appended', recovers && after > 0],
-      ['sameContent', recovers && after > 0],
-      ['newerValues', recovers && after > 0 && limitsSubjects(promoted.settings)],
-      ['originDeleted', mirrors],
-      ['originConsumers', mirrors ? facts.ownConsumers : []],
-      ['olderMessages', older],
-    ]),
+    notes: notesOn(
+      [['appended', recovers && after > 0]],
+      [['originDeleted', mirrors]],
+      [['originConsumers', mirrors ? facts.ownConsumers : []]],
+    ),
     ...(older > 0 && { removes: { atLeast: 0, atMost: older } }),
   };
   const external = here.domain === there.domain ? {} : { external: { api: `$JS.${here.domain}.API` } };

@@ -4,27 +4,22 @@ import { streamKey, streamName, streamPlace } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { hasFeature } from '#domain/base/version.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
-import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consumers.ts';
+import { floorOfSeen, goWithSnapshot, isCarried, isResettable, type SeenConsumer } from './consumers.ts';
 import { conversionObstacles } from './conversion-obstacles.ts';
 import { conversionSteps } from './course.ts';
 import type { ConversionChoices, Leg, StreamInCluster } from './handover.ts';
 import { shortestWait, type Volume } from './pause-room.ts';
-import {
-  mayStopPromotedReplica,
-  remarksOf,
-  type DomainFacts,
-  type HandoverPlan,
-  type NoteCode,
-  type OrderedPlan,
-  type SeenStream,
-} from './plan.ts';
+import { notesOn, type DomainFacts, type HandoverPlan, type OrderedPlan, type SeenStream } from './plan.ts';
 import { convertedSettings, limitsSubjects, ownSettings } from './settings.ts';
+import { uncopiedBy } from './uncopied.ts';
 
 export interface ConversionFacts {
   readonly stream: SeenStream;
   readonly consumers: readonly SeenConsumer[];
   /** Its last sequence has no message, while earlier ones have. A mirror would never reach that sequence. */
   readonly isLastDeleted: boolean;
+  /** How long ago the newest of its last messages that has an ID was stored. `null`: none has one. */
+  readonly idAge: DurationMs | null;
   readonly inflow: Volume;
   /** The servers whose replicas lack messages. */
   readonly damaged: readonly string[];
@@ -58,6 +53,8 @@ const fileOverhead = 18;
 const switchTime: DurationMs = 2000;
 /** The followers of a restored stream may wait for an election or two, however small it is (ms). */
 const restoreTime: DurationMs = 20_000;
+/** A snapshot keeps more than a mirror, so it is preferred if its copying takes less than this (ms). */
+const shortPause: DurationMs = 10_000;
 /** Cautious speeds of a snapshot with its comparison, for the estimate of the pause: bytes and messages per ms. */
 const snapshotSpeed = { bytes: 10_000, messages: 2 };
 
@@ -82,24 +79,28 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
   const { stream, there } = facts;
   const old = ownSettings(stream.settings);
   const legs = legsOf(choices);
-  const way = wayOf(choices, facts);
   const grows = old['storage'] === 'memory' && choices.storage === 'file';
   const room = stream.bytes + (grows ? fileOverhead * stream.messages : 0);
   const copying = stream.bytes / snapshotSpeed.bytes + stream.messages / snapshotSpeed.messages;
+  const isLong = copying * legs.length >= shortPause;
+  const way = wayOf(choices, facts, isLong);
   const wait = shortestWait + (way === 'mirror' && legs.length === 2 ? copying : 0);
   const draft: ConversionDraft = { choices, facts, way, wait, room, free: freeOf(choices, facts) };
-  const isReadWhileClosed = way === 'snapshot' || limitsSubjects(old);
-  const pause = (way === 'mirror' ? switchTime : restoreTime) + (isReadWhileClosed ? Math.round(copying) : 0);
+  const pause = Math.round(
+    way === 'mirror' ? switchTime + (limitsSubjects(old) ? copying : 0) : legs.length * (restoreTime + copying),
+  );
+  const keepsIds = way === 'snapshot' && old['retention'] === 'limits';
   const carried = facts.consumers.filter(isCarried);
   const removal = removalOf(choices, facts);
   const plan: HandoverPlan = {
     basis: fingerprint(jsonText([way, old, stream.created ?? null, carried.map(({ name }) => name).toSorted()])),
     legs,
     steps: conversionSteps(way, legs.length),
-    figures: { kind: 'convert', way, messages: stream.messages, pause, room, free: draft.free },
+    figures: { kind: 'convert', way, messages: stream.messages, pause, keepsIds, room, free: draft.free },
     consumers: carried.length,
+    redelivered: carried.reduce((sum, one) => sum + one.delivered - floorOfSeen(one), 0),
     obstacles: conversionObstacles(draft, staysInAccount(choices)),
-    notes: notesOf(draft, legs.length),
+    notes: notesOf(draft, legs.length, isLong),
     ...(removal > 0 && { removes: { atLeast: 0, atMost: removal } }),
   };
   const order = {
@@ -115,11 +116,21 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
 }
 
 /** Mirroring an interest stream or a work queue would consume it. */
-function wayOf(choices: ConversionChoices, { stream: { settings }, here, isLastDeleted }: ConversionFacts) {
+function canMirror(choices: ConversionChoices, { stream: { settings }, here, isLastDeleted }: ConversionFacts) {
   const keepsAll = settings['retention'] === 'limits';
-  return keepsAll && !isLastDeleted && staysInAccount(choices) && hasFeature(here.version, 'mirrorPromotion')
-    ? 'mirror'
-    : 'snapshot';
+  return keepsAll && !isLastDeleted && staysInAccount(choices) && hasFeature(here.version, 'mirrorPromotion');
+}
+
+/** What a mirror would not keep. In a cluster, it remembers no IDs. */
+function lostByMirror({ stream, idAge }: ConversionFacts): readonly string[] {
+  return [...uncopiedBy('mirror', [stream.settings]), ...(idAge === null ? [] : ['Nats-Msg-Id'])];
+}
+
+/** Before 2.15, no snapshot can be restored within its account, and the obstacles say if a mirror would not do. */
+function wayOf(choices: ConversionChoices, facts: ConversionFacts, isLong: boolean) {
+  if (!canMirror(choices, facts)) return 'snapshot';
+  const prefersMirror = isLong && lostByMirror(facts).length === 0;
+  return prefersMirror || !hasFeature(facts.here.version, 'messageBackups') ? 'mirror' : 'snapshot';
 }
 
 /** The servers choose where the replicas go, so this is the room on the fullest of the emptiest ones. */
@@ -138,41 +149,31 @@ function removalOf({ retention }: ConversionChoices, { stream, consumers }: Conv
   return open.length === 0 ? 0 : stream.messages - open.reduce((sum, one) => sum + one, 0);
 }
 
-function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
-  const { stream, consumers, there, here, clients } = facts;
+function notesOf({ choices, facts, way }: ConversionDraft, legs: number, isLong: boolean) {
+  const { stream, consumers, there, clients } = facts;
   const { retention, storage } = choices;
   const old = stream.settings;
-  const carried = consumers.filter(isCarried);
-  const name = streamPlace(choices.stream).name;
-  const hasConsumers = carried.length > 0;
-  // A snapshot that is restored at once carries its consumers, and a work queue holds nothing that they could skip.
-  const keepsPolicies = retention === 'workqueue' || (way === 'snapshot' && legs === 1);
-  const changed = carried.filter(
-    ({ settings }) => !(hasFeature(there.version, 'consumerReset') && isResettable(settings)),
+  const isRestored = way === 'snapshot' && goWithSnapshot(consumers, convertedSettings(old, choices));
+  const changed = consumers.filter(
+    (one) => isCarried(one) && !(hasFeature(there.version, 'consumerReset') && isResettable(one.settings)),
   );
-  const hasSizeLimit = ['max_msgs', 'max_bytes', 'max_msgs_per_subject'].some((limit) => Number(old[limit] ?? 0) > 0);
-  return remarksOf<NoteCode>([
-    ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
-    ['becomesInterest', retention === 'interest' && old['retention'] !== retention],
-    ['interestLast', retention === 'interest' && hasSizeLimit],
-    ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
-    ['inMemory', storage === 'memory' && old['storage'] !== storage],
-    ['crashAfterPromotion', way === 'mirror' && mayStopPromotedReplica(here)],
-    ['corePublishers', true],
-    ['forgetsIds', way === 'mirror' || old['retention'] !== 'limits'],
-    ['temporaryName', legs === 2 && (hasConsumers || way === 'mirror')],
-    ['newName', streamPlace(choices.to.stream).name !== name],
-    ['newPlace', !staysInAccount(choices)],
-    ['consumersWait', carried.length],
-    ['redelivery', carried.reduce((sum, one) => sum + one.delivered - floorOfSeen(one), 0)],
-    ['policyChanges', keepsPolicies ? [] : changed.map((one) => one.name)],
-    ['ephemerals', consumers.length - carried.length],
-    ['restarts', consumers.length > 0 ? (clients ?? []) : []],
-    ['restartsUnknown', consumers.length > 0 && clients === null],
-    ['roomUnknown', free === null],
+  return notesOn(
     [
-      old['storage'] === 'memory' ? 'diskAndMemory' : 'diskUnseen',
-      storage === 'file' || (legs === 2 && old['storage'] === 'file'),
+      ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
+      ['noMirror', isLong && way === 'snapshot' && canMirror(choices, facts) ? lostByMirror(facts) : []],
+      ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
+      ['inMemory', storage === 'memory' && old['storage'] !== storage],
     ],
-  ]);
+    [
+      ['newPlace', !staysInAccount(choices)],
+      ['newName', streamPlace(choices.to.stream).name !== streamPlace(choices.stream).name],
+      ['temporaryName', legs === 2 && way === 'mirror'],
+    ],
+    [
+      // A work queue holds nothing that its consumers could skip.
+      ['policyChanges', isRestored || retention === 'workqueue' ? [] : changed.map((one) => one.name)],
+      ['restarts', consumers.length > 0 ? (clients ?? []) : []],
+      ['restartsUnknown', consumers.length > 0 && clients === null],
+    ],
+  );
 }

@@ -10,19 +10,18 @@ import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumer
 import { failoverSteps } from './course.ts';
 import type { FailoverChoices } from './handover.ts';
 import { couldDisplace, shortestWait, type StreamLoad } from './pause-room.ts';
-import { specialFeatures } from './plain-stream.ts';
 import {
-  mayStopPromotedReplica,
+  notesOn,
   refusedPlan,
   remarksOf,
   type DomainFacts,
   type HandoverPlan,
-  type NoteCode,
   type ObstacleCode,
   type OrderedPlan,
   type SeenStream,
 } from './plan.ts';
 import { limitIn, objectIn, ownSettings, promotedSettings, settingsIn, textsIn } from './settings.ts';
+import { uncopiedBy } from './uncopied.ts';
 
 export interface KnownOrigin {
   readonly stream: StreamKey;
@@ -67,7 +66,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
   const subjects = subjectsOf(choices, origin);
   const isReached = origin?.seenAt === null;
   const consumers = origin?.consumers.filter(({ name }) => !facts.consumers.includes(name)) ?? [];
-  const special = specialFeaturesOf(mirror.settings, { ...origin?.settings, name: originName });
+  const special = specialFeaturesOf([mirror.settings, { ...origin?.settings, name: originName }], consumers);
   const behind = Math.max(0, (origin?.lastSeq ?? 0) - mirror.lastSeq);
   const mayStrand = !isReached || !isCopying;
   const obstacles = remarksOf<ObstacleCode>([
@@ -93,6 +92,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
       seenAt: origin?.seenAt ?? null,
     },
     consumers: consumers.length,
+    redelivered: consumers.reduce((sum, one) => sum + one.delivered - one.floor, 0),
     obstacles,
     notes: notesOf(facts, consumers),
   };
@@ -108,9 +108,10 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
 }
 
 /** A mirror consumes a work queue or an interest stream, and one that has such a retention itself drops messages. */
-function specialFeaturesOf(...streams: readonly JsonObject[]): readonly string[] {
+function specialFeaturesOf(streams: readonly JsonObject[], consumers: readonly KeptConsumer[]): readonly string[] {
   const retentions = new Set(streams.flatMap(({ retention }) => textsIn(retention)).filter((one) => one !== 'limits'));
-  return [...specialFeatures(...streams), ...[...retentions].map((one) => `retention: ${one}`)];
+  const ofConsumers = consumers.map(({ settings }) => settingsIn(settings));
+  return [...uncopiedBy('failover', streams, ofConsumers), ...[...retentions].map((one) => `retention: ${one}`)];
 }
 
 /** Whether the figures show that the mirror has not kept a message which one of the origin's consumers has yet to process. */
@@ -133,21 +134,19 @@ function outrunsPause(mirror: SeenStream, { settings, consumers, load }: KnownOr
 const keptLimits = ['storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
 
 function notesOf({ mirror, here, origin, consumers: own }: FailoverFacts, consumers: readonly KeptConsumer[]) {
-  const isAway = origin !== null && origin.seenAt !== null;
   const changed = consumers.filter(
     ({ settings }) => !(hasFeature(here.version, 'consumerReset') && isResettable(settingsIn(settings))),
   );
-  return remarksOf<NoteCode>([
-    ['originClosed', origin?.seenAt === null],
-    ['originAway', isAway],
-    ['originUnknown', origin === null],
-    ['positionsAged', isAway && consumers.length],
-    ['redelivery', !isAway && consumers.reduce((sum, one) => sum + one.delivered - one.floor, 0)],
-    ['policyChanges', changed.map(({ name }) => name)],
-    ['consumersStay', own.filter((name) => origin?.consumers.some((one) => one.name === name))],
-    ['ownLimits', keptLimits.filter((name) => origin !== null && origin.settings[name] !== mirror.settings[name])],
-    ['crashAfterPromotion', mayStopPromotedReplica(here)],
-    ['forgetsIds', Number(mirror.settings['duplicate_window'] ?? 0) === 0],
-    ['clientsStay', true],
-  ]);
+  return notesOn(
+    [
+      ['originClosed', origin?.seenAt === null],
+      ['originAway', origin !== null],
+      ['originUnknown', true],
+    ],
+    [
+      ['policyChanges', changed.map(({ name }) => name)],
+      ['consumersStay', own.filter((name) => origin?.consumers.some((one) => one.name === name))],
+    ],
+    [['ownLimits', keptLimits.filter((name) => origin !== null && origin.settings[name] !== mirror.settings[name])]],
+  );
 }

@@ -1,7 +1,7 @@
 import type { ServerName } from '#domain/base/ids.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
-import { anyHas, type ServerVersions, type Version } from '#domain/base/version.ts';
+import type { ServerVersions, Version } from '#domain/base/version.ts';
 import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import type { KeptConsumer } from './consumers.ts';
@@ -37,7 +37,11 @@ export type ObstacleCode =
   | 'noChange'
   | 'editable'
   | 'badName'
-  | 'notPlain'
+  | 'notCopied'
+  | 'notByMirror'
+  | 'idsTooYoung'
+  | 'bucketChanges'
+  | 'countersChange'
   | 'nameTaken'
   | 'subjectsTaken'
   | 'notAvailableThere'
@@ -71,39 +75,24 @@ export type ObstacleCode =
   | 'cannotMirror';
 
 export type NoteCode =
-  | 'corePublishers'
-  | 'temporaryName'
-  | 'newName'
+  | 'becomesQueue'
+  | 'queueKeeps'
+  | 'inMemory'
+  | 'noMirror'
   | 'newPlace'
-  | 'consumersWait'
-  | 'redelivery'
-  | 'ephemerals'
+  | 'newName'
+  | 'temporaryName'
   | 'policyChanges'
   | 'restarts'
   | 'restartsUnknown'
-  | 'roomUnknown'
-  | 'diskUnseen'
-  | 'diskAndMemory'
-  | 'becomesQueue'
-  | 'becomesInterest'
-  | 'interestLast'
-  | 'queueKeeps'
-  | 'inMemory'
-  | 'crashAfterPromotion'
-  | 'originClosed'
   | 'originAway'
   | 'originUnknown'
-  | 'positionsAged'
+  | 'originClosed'
   | 'consumersStay'
   | 'ownLimits'
-  | 'forgetsIds'
-  | 'clientsStay'
   | 'appended'
-  | 'sameContent'
-  | 'newerValues'
   | 'originDeleted'
-  | 'originConsumers'
-  | 'olderMessages';
+  | 'originConsumers';
 
 /** One sentence of a plan. */
 export interface Remark<Code> {
@@ -113,10 +102,10 @@ export interface Remark<Code> {
   readonly names: readonly string[];
 }
 
+type Conditions<Code> = readonly (readonly [Code, boolean | number | readonly string[]])[];
+
 /** The remarks whose condition holds. A list holds if it is not empty, and a number if it is above 0. */
-export function remarksOf<Code extends string>(
-  conditions: readonly (readonly [Code, boolean | number | readonly string[]])[],
-): readonly Remark<Code>[] {
+export function remarksOf<Code extends string>(conditions: Conditions<Code>): readonly Remark<Code>[] {
   return conditions.flatMap(([code, holds]) => {
     const names = typeof holds === 'object' ? holds : [];
     const amount = typeof holds === 'object' ? holds.length : Number(holds);
@@ -124,13 +113,22 @@ export function remarksOf<Code extends string>(
   });
 }
 
+type Topic = Conditions<NoteCode>;
+
+/** A plan has at most three notes: of each topic, the first that holds. */
+export function notesOn(...topics: readonly [Topic, Topic, Topic]): readonly Remark<NoteCode>[] {
+  return topics.flatMap((topic) => remarksOf(topic).slice(0, 1));
+}
+
 export type PlanFigures =
   | {
       readonly kind: 'convert';
       readonly way: 'mirror' | 'snapshot';
       readonly messages: number;
-      /** An estimate, for each switch. */
+      /** An estimate, for each time that publishers are refused. */
       readonly pause: DurationMs;
+      /** The new stream knows the IDs of the messages that it has. */
+      readonly keepsIds: boolean;
       /** Bytes that each replica of the copy needs beside the stream, and the least that its servers have free. */
       readonly room: number;
       readonly free: number | null;
@@ -152,6 +150,8 @@ export interface HandoverPlan extends Pick<Handover, 'legs' | 'steps'> {
   /** `null`: an obstacle keeps them from being worked out. */
   readonly figures: PlanFigures | null;
   readonly consumers: number;
+  /** The most messages that the consumers together would now get a second time. */
+  readonly redelivered: number;
   readonly obstacles: readonly Remark<ObstacleCode>[];
   readonly notes: readonly Remark<NoteCode>[];
   readonly removes?: Removal;
@@ -185,12 +185,16 @@ export type StartRefusal = HandoverError | { readonly kind: 'planChanged' };
 export function refusedPlan(...obstacles: readonly ObstacleCode[]): OrderedPlan {
   const remarks = remarksOf(obstacles.map((code) => [code, true] as const));
   return {
-    plan: { basis: '', legs: [], steps: [], figures: null, consumers: 0, obstacles: remarks, notes: [] },
+    plan: {
+      basis: '',
+      legs: [],
+      steps: [],
+      figures: null,
+      consumers: 0,
+      redelivered: 0,
+      obstacles: remarks,
+      notes: [],
+    },
     order: null,
   };
-}
-
-/** Whether a server of a cluster may stop its replica of a mirror if it crashes soon after that mirror's promotion. */
-export function mayStopPromotedReplica(facts: DomainFacts): boolean {
-  return facts.free.length !== 1 && anyHas(facts.versions, 'promotionStops');
 }

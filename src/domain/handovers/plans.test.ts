@@ -68,6 +68,7 @@ function convert(
       stream: stream(old),
       consumers: [],
       isLastDeleted: false,
+      idAge: null,
       inflow: idle,
       damaged: [],
       here: servers(version),
@@ -99,6 +100,10 @@ const elsewhere = { to: { cluster: null, stream: keyOf('S', 'OTHER') } };
 describe('the plan of a conversion', () => {
   it.for([
     ['2.12.0', toMemory, {}, 'mirror'],
+    ['2.15.0', toMemory, {}, 'snapshot'],
+    ['2.15.0', toMemory, { name: 'KV_conf', allow_msg_ttl: true, allow_rollup_hdrs: true }, 'snapshot'],
+    ['2.12.0', toMemory, { name: 'KV_conf' }, 'notByMirror'],
+    ['2.12.0', toMemory, { allow_direct: true }, 'notByMirror'],
     ['2.15.0', toMemory, { retention: 'interest' }, 'snapshot'],
     ['2.15.0', {}, { retention: 'workqueue' }, 'snapshot'],
     ['2.11.0', elsewhere, { retention: 'workqueue' }, 'snapshot'],
@@ -117,6 +122,13 @@ describe('the plan of a conversion', () => {
   it.for([
     ['noChange', {}, {}, {}],
     ['editable', { retention: 'interest' }, {}, {}],
+    ['notCopied', toMemory, { no_ack: true }, {}],
+    ['notCopied', toMemory, { allow_msg_schedules: true }, {}],
+    ['notCopied', toMemory, { sources: [{ name: 'A' }] }, {}],
+    ['notCopied', toMemory, { of_tomorrow: { days: [1] } }, {}],
+    ['notCopied', toMemory, {}, { consumers: [consumer('a', { of_tomorrow: true })] }],
+    ['bucketChanges', { retention: 'workqueue' }, { name: 'KV_conf' }, {}],
+    ['countersChange', { ...toMemory, retention: 'interest' }, { allow_msg_counter: true }, {}],
     ['sealed', toMemory, { sealed: true }, {}],
     ['copies', toMemory, { mirror: { name: 'A' } }, {}],
     ['isCopied', toMemory, {}, { consumers: [consumer('feed', { ack_policy: 'flow_control' })] }],
@@ -146,15 +158,17 @@ describe('the plan of a conversion', () => {
   });
 
   it.for([
-    [{ retention: 'interest' }, { retention: 'workqueue', max_msgs: 1000 }, true],
-    [{ retention: 'interest' }, { retention: 'interest', max_bytes: 1e6 }, true],
-    [{ retention: 'interest' }, { retention: 'interest', max_msgs_per_subject: 5 }, true],
-    [{ retention: 'interest' }, { retention: 'interest', max_msgs: -1, max_bytes: -1 }, false],
-    [{ retention: 'limits' }, { retention: 'interest', max_msgs: 1000 }, false],
-  ] as const)('of %o from %o warns that processed messages can fill the stream: %s', ([choices, old, expected]) => {
-    const planned = convert({ ...toMemory, ...choices }, old);
-    expect(obstaclesOf(planned)).toEqual([]);
-    expect(noteOf(planned, 'interestLast') !== undefined).toBe(expected);
+    [{}, null, 'mirror', undefined],
+    [{}, 1e9, 'snapshot', ['Nats-Msg-Id']],
+    [{ allow_msg_ttl: true }, null, 'snapshot', ['allow_msg_ttl']],
+  ] as const)('of a large stream with %o and IDs of the age %s goes by a %s', ([old, idAge, way, reasons]) => {
+    const planned = convert(toMemory, {}, { stream: stream(old, { messages: 50_000 }), idAge });
+    expect([planned.plan.figures, noteOf(planned, 'noMirror')?.names]).toMatchObject([{ way }, reasons]);
+  });
+
+  it('before 2.15 waits until no ID is left in the duplicate window', () => {
+    const after = (idAge: number) => obstaclesOf(convert(toMemory, { duplicate_window: 120e9 }, { idAge }, '2.12.0'));
+    expect([after(119_000), after(121_000)]).toEqual([['idsTooYoung'], []]);
   });
 
   it.for([
@@ -172,26 +186,22 @@ describe('the plan of a conversion', () => {
     expect(obstaclesOf(convert(toMemory, old, { inflow }))).toEqual([]);
   });
 
-  it.for(notPlain)('is refused for %o', (old) => {
-    expect(obstaclesOf(convert(toMemory, old))).toEqual(['notPlain']);
-  });
-
-  it('keeps unknown fields and exact numbers, and drops what the new storage cannot have', () => {
+  it('keeps unknown fields that are empty and exact numbers, and drops what the new storage cannot have', () => {
     const old = {
       max_age: 31_536_000_000_000_001n,
-      of_tomorrow: [1],
+      of_tomorrow: [],
       compression: 's2',
       metadata: { team: 'a', '_nats.ver': '2' },
     };
     const wanted = settingsIn(convert(toMemory, old).order!.wanted);
-    expect(wanted).toMatchObject({ storage: 'memory', max_age: old.max_age, of_tomorrow: [1] });
+    expect(wanted).toMatchObject({ storage: 'memory', max_age: old.max_age, of_tomorrow: [] });
     expect([wanted['compression'], wanted['metadata']]).toEqual([undefined, { team: 'a' }]);
   });
 
   it('counts what a queue drops and what is delivered again', () => {
     const consumers = [consumer('a'), consumer('b')];
     const toQueue = convert({ retention: 'workqueue' }, {}, { consumers });
-    expect([toQueue.plan.removes?.atMost, noteOf(toQueue, 'redelivery')?.amount]).toEqual([60, 20]);
+    expect([toQueue.plan.removes?.atMost, toQueue.plan.redelivered]).toEqual([60, 20]);
     expect(convert({ ...toMemory, retention: 'interest' }, {}, { consumers }).plan.removes?.atMost).toBe(80);
     expect(convert(toMemory, {}, { consumers }).plan.removes).toBeUndefined();
   });
@@ -199,7 +209,7 @@ describe('the plan of a conversion', () => {
   it('names the consumers whose deliver policy cannot be kept', () => {
     const consumers = [consumer('a'), consumer('b', { deliver_policy: 'new' })];
     const named = (version: string) => noteOf(convert(toMemory, {}, { consumers }, version), 'policyChanges')?.names;
-    expect([named('2.14.0'), named('2.12.0')]).toEqual([['b'], ['a', 'b']]);
+    expect(['2.15.0', '2.14.0', '2.12.0'].map(named)).toEqual([undefined, ['b'], ['a', 'b']]);
   });
 });
 
@@ -234,29 +244,9 @@ describe('the plan of a failover', () => {
     expect(stranded).toMatchObject([{ stranded: { most: 0 } }, open, open]);
   });
 
-  it('warns of a crash after the promotion before 2.15, as a conversion by a mirror does', () => {
-    const warns = (planned: OrderedPlan) => noteOf(planned, 'crashAfterPromotion') !== undefined;
-    for (const [version, expected] of [
-      ['2.14.11', true],
-      ['2.15.3', false],
-    ] as const) {
-      expect(warns(failOver({ here: servers(version) }))).toBe(expected);
-      expect(warns(convert({ storage: 'memory' }, {}, {}, version))).toBe(expected);
-    }
-  });
-
-  it('warns of the faults of every server, not only of the oldest that responds', () => {
-    const mixed = (lowest: string, other: string) => ({
-      ...servers(lowest),
-      versions: [lowest, other].map(parseVersion),
-    });
-    expect(noteOf(failOver({ here: mixed('2.15.3', '2.14.11') }), 'crashAfterPromotion')).toBeDefined();
-  });
-
   it('says how many messages the consumers of an origin that responds get again', () => {
     const consumers = [{ name: 'a', settings: '{}', floor: 60, delivered: 67 }];
-    const { notes } = failOver({ origin: { ...origin, consumers } }).plan;
-    expect(notes).toContainEqual({ code: 'redelivery', amount: 7, names: [] });
+    expect(failOver({ origin: { ...origin, consumers } }).plan.redelivered).toBe(7);
   });
 
   it.for([...notPlain, { retention: 'workqueue' }, { retention: 'interest' }])('is refused for %o', (special) => {

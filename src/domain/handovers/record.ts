@@ -2,6 +2,8 @@ import type { LocalMs } from '#domain/base/time.ts';
 import { currentLeg, holdsApplications, isBeforeSwitch } from './course.ts';
 import type { Handover } from './handover.ts';
 import type { HandoverOrder, HandoverPlan } from './plan.ts';
+import { settingsIn } from './settings.ts';
+import { isBucket } from './uncopied.ts';
 
 /** All that the service saves of a handover. It is written before each step, and holds no part of a message. */
 export interface HandoverRecord extends Omit<Handover, 'progress' | 'keepsWaiting'>, HandoverOrder {
@@ -41,10 +43,16 @@ export function newRecord(
   };
 }
 
+/** Whether the stream that gives may take writes. Those to a bucket's temporary stream could not be read. */
+export function mayOpenOriginal(record: HandoverRecord): boolean {
+  return currentLeg(record) === 0 || !isBucket(settingsIn(record.old));
+}
+
 /** Whether the stream that gives may be closed, or have its consumers paused, although it can still be used again. */
 export function mustReopen(record: HandoverRecord): boolean {
   const hasPaused = currentLeg(record) === 0 && record.consumers.length > 0;
-  return holdsApplications(record) && isBeforeSwitch(record) && (record.closedAt !== null || hasPaused);
+  const isClosed = record.closedAt !== null && mayOpenOriginal(record);
+  return holdsApplications(record) && isBeforeSwitch(record) && (isClosed || hasPaused);
 }
 
 /** During a second copy, the consumers wait even while the temporary stream takes writes. */

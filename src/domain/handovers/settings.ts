@@ -1,15 +1,16 @@
 /**
  * The configurations that a stream passes through in a handover. They are kept as the servers report them, so that
- * fields which Conclave does not know are passed on.
+ * closing any stream and opening it again changes nothing else.
  */
 import { invariant } from '#lib/invariant.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import { failoverPrefix, metadataOfMark, type FailoverMark } from '#domain/cluster/model/failover-mark.ts';
-import { replacedByKey } from '#domain/cluster/model/previous-copy.ts';
+import { metadataOfSuccessor, type Successor } from '#domain/cluster/model/previous-copy.ts';
 import { jsonText, parseJsonText } from '#domain/config/schema/json-text.ts';
 import { isServerMetadata } from '#domain/config/schema/server-metadata.ts';
 import { isList, isObject, plain, type Json, type JsonObject } from '#domain/config/schema/write.ts';
 import { closedSubject, isClosed } from '#domain/base/closed-subject.ts';
+import { settingsWhere } from '#domain/copying/settings.ts';
 import type { ConversionChoices } from './handover.ts';
 
 /** Marks a copy as made by one handover, which may therefore delete it. */
@@ -17,15 +18,11 @@ const ownerKey = 'conclave.handover';
 /** Lets a person open a closed stream by hand. */
 const subjectsKey = 'conclave.subjects';
 
-/** With these, a stream would store or send messages of its own accord. */
-const activeSettings = ['republish', 'subject_transform', 'subject_delete_marker_ttl'];
-/** Servers refuse these on a mirror. */
-const notOnMirrors = [
-  ...['subjects', 'first_seq', 'sources', ...activeSettings],
-  ...['allow_atomic', 'allow_batched', 'allow_msg_counter', 'allow_msg_schedules'],
-];
-/** What publishers rely on. A promoted mirror takes these from its origin, and keeps its other settings. */
-const publishingSettings = ['subject_transform', 'republish', 'allow_atomic', 'allow_batched', 'no_ack'];
+const activeSettings = settingsWhere(({ isActive }) => isActive);
+const notOnMirrors = settingsWhere(({ isNotOnMirrors }) => isNotOnMirrors);
+/** A promoted mirror takes these from its origin, and keeps its other settings. */
+const publishingSettings = settingsWhere(({ failover }) => failover === 'kept');
+const notOnPromoted = settingsWhere(({ failover }) => failover === 'dropped');
 
 export function settingsIn(text: string): JsonObject {
   const parsed = parseJsonText(text);
@@ -65,7 +62,7 @@ export function convertedSettings(
   { to, storage, retention, replicas }: ConversionChoices,
 ): JsonObject {
   const dropped = [
-    'first_seq',
+    ...settingsWhere(({ snapshot }) => snapshot === 'dropped'),
     ...(to.cluster === null ? [] : ['placement']),
     ...(storage === 'memory' ? ['compression'] : []),
     ...(storage === 'memory' || replicas > 1 ? ['persist_mode'] : []),
@@ -111,8 +108,8 @@ export function withEdits(settings: JsonObject, old: JsonObject, closed: JsonObj
   return { ...without(settings, edited), ...only(now, edited) };
 }
 
-export function previousCopySettings(closed: JsonObject, successor: string): JsonObject {
-  return withMetadata(closed, { [replacedByKey]: successor }, (key) => key === ownerKey || isServerMetadata(key));
+export function previousCopySettings(closed: JsonObject, successor: Successor): JsonObject {
+  return withMetadata(closed, metadataOfSuccessor(successor), (key) => key === ownerKey || isServerMetadata(key));
 }
 
 export function limitIn(settings: JsonObject, name: string): number {
@@ -139,7 +136,7 @@ export function promotedSettings(mirror: JsonObject, origin: JsonObject, subject
   const window = Number(origin['duplicate_window'] ?? 0);
   const fitsWindow = window > 0 && window <= (Number(mirror['max_age'] ?? 0) || Infinity);
   return {
-    ...without(mirror, ['mirror', 'mirror_direct']),
+    ...without(mirror, notOnPromoted),
     ...only(origin, publishingSettings),
     ...(fitsWindow && { duplicate_window: window }),
     subjects,

@@ -35,11 +35,8 @@ it('warns of every other receiver, of displaced messages and of those that are l
   const receivers = [receiver('archive', 10), receiver('billing', 0), receiver('audit', 4)];
   const publishing = [{ ...published, receivers, copiedTo: [streamOf('MIRROR')], isRepublished: true }];
   expect(warningsOf({ publishing, mayRepeat: 1, skipped: { gone: 2 } })).toEqual([
-    'The consumer archive gets 10 messages a second time.',
-    'The consumer audit gets 10 messages, 4 of them a second time.',
-    'Mirrors and sources get them too, if their filters match: MIRROR.',
-    'The stream ORDERS republishes what it stores, so the subscribers of that get them too.',
-    '1 message may have arrived before, and could be processed twice.',
+    'The consumer archive gets 10 messages a second time.\nThe consumer audit gets 10 messages, 4 of them a second time.\n1 message may have arrived before, and could be processed twice.',
+    'Mirrors and sources get them too, if their filters match: MIRROR.\nThe stream ORDERS republishes what it stores, so the subscribers of that get them too.',
     '2 messages are left out: the stream no longer has the message',
   ]);
 });

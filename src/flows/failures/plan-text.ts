@@ -11,20 +11,28 @@ export interface PlanSentence {
   readonly isWarning: boolean;
 }
 
+/** A plan has at most three notes: who gets a message twice, who else gets it, and what reaches nobody. */
+const topics = ['twice', 'elsewhere', 'nowhere'] as const;
+
+interface Sentence {
+  readonly text: string;
+  readonly topic: (typeof topics)[number] | null;
+}
+
 /** The others are counted. */
 const maxNamedReceivers = 8;
 
 const streamText = (stream: StreamKey) => named(streamPlace(stream).name);
 const consumerText = (consumer: ConsumerKey) => named(consumerPlace(consumer).name);
-const plain = (text: string): PlanSentence => ({ text, isWarning: false });
-const warning = (text: string): PlanSentence => ({ text, isWarning: true });
+const plain = (text: string): Sentence => ({ text, topic: null });
+const warning = (topic: Sentence['topic'], text: string): Sentence => ({ text, topic });
 
 /** Says who gets the messages, by which way, and what else changes. */
 export function describeResendPlan(t: Translate, plan: ResendPlan, choices: ResendChoices): readonly PlanSentence[] {
   const { publishing, direct, skipped, removable, inDoubt, mayRepeat, dueRemovals } = plan;
   const removals = removable + dueRemovals;
-  const ifAny = (count: number, sentence: PlanSentence) => (count > 0 ? [sentence] : []);
-  return [
+  const ifAny = (count: number, sentence: Sentence) => (count > 0 ? [sentence] : []);
+  const sentences = [
     ...publishing.flatMap((one) => describePublishing(t, one)),
     ...direct
       .filter((one) => choices.isDirect && isOffered(one))
@@ -36,15 +44,24 @@ export function describeResendPlan(t: Translate, plan: ResendPlan, choices: Rese
       plain(t(choices.removesOriginals ? 'failures:plan.removes' : 'failures:plan.leaves', { count: removals })),
     ),
     ...ifAny(inDoubt, plain(t('failures:plan.inDoubt', { count: inDoubt }))),
-    ...ifAny(mayRepeat, warning(t('failures:plan.mayRepeat', { count: mayRepeat }))),
+    ...ifAny(mayRepeat, warning('twice', t('failures:plan.mayRepeat', { count: mayRepeat }))),
     ...skipReasons.flatMap((reason) => {
       const count = skipped[reason] ?? 0;
-      return ifAny(count, warning(withLabel(t('failures:plan.skipped', { count }), t(`failures:skipped.${reason}`))));
+      return ifAny(
+        count,
+        warning('nowhere', withLabel(t('failures:plan.skipped', { count }), t(`failures:skipped.${reason}`))),
+      );
     }),
+  ];
+  const textsOn = (topic: Sentence['topic']) => sentences.filter((one) => one.topic === topic).map(({ text }) => text);
+  const notes = topics.map(textsOn).filter((texts) => texts.length > 0);
+  return [
+    ...textsOn(null).map((text) => ({ text, isWarning: false })),
+    ...notes.map((texts) => ({ text: texts.join('\n'), isWarning: true })),
   ];
 }
 
-function describePublishing(t: Translate, planned: PlannedPublishing): readonly PlanSentence[] {
+function describePublishing(t: Translate, planned: PlannedPublishing): readonly Sentence[] {
   const { messages, copiedTo, isRepublished } = planned;
   const stream = streamText(planned.stream);
   const receivers = planned.receivers.toSorted((a, b) => Number(a.duplicates > 0) - Number(b.duplicates > 0));
@@ -54,15 +71,15 @@ function describePublishing(t: Translate, planned: PlannedPublishing): readonly 
     ...receivers.slice(0, maxNamedReceivers).map(({ consumer: key, messages: count, duplicates }) => {
       const consumer = consumerText(key);
       if (duplicates === 0) return plain(t('failures:plan.receives', { count, consumer }));
-      if (duplicates === count) return warning(t('failures:plan.duplicates', { count, consumer }));
-      return warning(t('failures:plan.someDuplicates', { messages: count, duplicates, consumer }));
+      if (duplicates === count) return warning('twice', t('failures:plan.duplicates', { count, consumer }));
+      return warning('twice', t('failures:plan.someDuplicates', { messages: count, duplicates, consumer }));
     }),
-    ...(others.length === 0 ? [] : [warning(t('failures:plan.others', { consumers: formatList(others) }))]),
-    ...(receivers.length === 0 ? [warning(t('failures:plan.noReceiver', { stream }))] : []),
+    ...(others.length === 0 ? [] : [warning('twice', t('failures:plan.others', { consumers: formatList(others) }))]),
+    ...(receivers.length === 0 ? [warning('nowhere', t('failures:plan.noReceiver', { stream }))] : []),
     ...(copiedTo.length === 0
       ? []
-      : [warning(t('failures:plan.copiedTo', { streams: formatList(copiedTo.map(streamText)) }))]),
-    ...(isRepublished ? [warning(t('failures:plan.republished', { stream }))] : []),
+      : [warning('elsewhere', t('failures:plan.copiedTo', { streams: formatList(copiedTo.map(streamText)) }))]),
+    ...(isRepublished ? [warning('elsewhere', t('failures:plan.republished', { stream }))] : []),
   ];
 }
 

@@ -128,7 +128,7 @@ function PlanSummary({ plan, sentences }: { readonly plan: ResendPlan; readonly 
       {plan.messages === 0 && <p className="type-strong">{t('failures:plan.nothing')}</p>}
       <ul className="flex list-disc flex-col gap-1 pl-5 wrap-anywhere marker:text-text-3 empty:hidden">
         {sentences.map(({ text, isWarning }, index) => (
-          <li key={index} className={isWarning ? 'text-warn-ink' : undefined}>
+          <li key={index} className={isWarning ? 'whitespace-pre-line text-warn-ink' : undefined}>
             {text}
           </li>
         ))}

@@ -1,7 +1,7 @@
 import type { HandoverPlan, NoteCode, PlanFigures, Remark } from '#domain/handovers/plan.ts';
 import { useEndAccounts } from '#state/handovers/use-end-names.ts';
-import { formatBytes, formatCount, formatDuration } from '#text/format.ts';
-import { formatMoment } from '#text/locale.ts';
+import { formatBytes, formatDuration } from '#text/format.ts';
+import { formatMoment, joinSentences } from '#text/locale.ts';
 import { nameList } from '#text/name-list.ts';
 import type { Translate } from '#text/translator.ts';
 import { KeyValues, type KeyValue } from '#ui/key-values.tsx';
@@ -15,16 +15,11 @@ const maxNames = 12;
 /** These tell of something that can be lost, or that breaks an application. */
 const warnings: readonly NoteCode[] = [
   'becomesQueue',
-  'becomesInterest',
-  'interestLast',
   'inMemory',
-  'diskAndMemory',
-  'crashAfterPromotion',
   'policyChanges',
   'originAway',
   'originUnknown',
   'originConsumers',
-  'olderMessages',
 ];
 
 /** What stands in a handover's way, or else what it will do. */
@@ -82,19 +77,30 @@ function itemsOf(
       { label: t('handovers:plan.stranded'), value: stranded.most === 0 ? t('handovers:loss.none') : open },
       ...(seenAt === null ? [] : [{ label: t('handovers:plan.seenAt'), value: formatMoment(seenAt) }]),
       { label: t('handovers:fields.subjects'), value: nameList(t, subjects, maxNames) },
-      { label: t('handovers:plan.consumers'), value: formatCount(plan.consumers) },
+      ...consumersOf(t, plan, seenAt !== null),
     ];
   }
-  const { way, messages, pause, room, free } = figures;
+  const { way, messages, pause, keepsIds, room, free } = figures;
   const times = plan.legs.length === 1 ? 'once' : 'twice';
+  const paused = t(`handovers:plan.paused.${way === 'mirror' ? times : 'once'}`, { time: formatDuration(pause) });
   const sizes = { room: formatBytes(room), free: formatBytes(free) };
   return [
     { label: t('handovers:plan.way'), value: t(`handovers:plan.${way}.${times}`, names) },
-    { label: t('handovers:plan.pause'), value: t(`handovers:plan.paused.${times}`, { time: formatDuration(pause) }) },
+    {
+      label: t('handovers:plan.pause'),
+      value: keepsIds ? paused : joinSentences([paused, t('handovers:plan.forgetsIds')]),
+    },
+    ...consumersOf(t, plan, false),
     {
       label: t('handovers:plan.room'),
       value: t(free === null ? 'handovers:plan.needs' : 'handovers:plan.needsOf', sizes),
     },
     { label: t('handovers:plan.kept'), value: t('handovers:plan.keeps', { count: messages }) },
   ];
+}
+
+function consumersOf(t: Translate, { consumers, redelivered }: HandoverPlan, isAged: boolean): readonly KeyValue[] {
+  const again = isAged ? t('handovers:plan.againSince') : t('handovers:plan.again', { amount: redelivered });
+  const value = joinSentences([t('handovers:plan.carried', { count: consumers }), again]);
+  return consumers > 0 ? [{ label: t('handovers:plan.consumers'), value }] : [];
 }

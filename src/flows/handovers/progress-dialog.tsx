@@ -1,8 +1,10 @@
 import { useState } from 'react';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { replacedBy } from '#domain/cluster/model/previous-copy.ts';
 import { controlsOf, currentLeg, isBeforeSwitch } from '#domain/handovers/course.ts';
 import type { Handover, HandoverControl } from '#domain/handovers/handover.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
 import { useEngine } from '#state/engine/engine-context.tsx';
 import { useStaleness } from '#state/engine/use-engine-state.ts';
 import { useEndAccounts } from '#state/handovers/use-end-names.ts';
@@ -17,6 +19,7 @@ import { Mark } from '#ui/mark.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { describeWhereabouts, namesOfLeg } from '#widgets/handovers/handover-text.ts';
+import { CommandButton } from '#flows/command-button.tsx';
 import { describeTrouble } from './trouble-text.ts';
 
 interface ProgressDialogProps {
@@ -53,10 +56,18 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
     setAbandoning(false);
   };
   const result = legs.at(-1)?.to;
+  const previous = useStream(kind === 'convert' && state === 'done' ? (legs.at(-1)?.from.stream ?? null) : null);
   const streams = namesOfLeg(legs[currentLeg(handover)], accountName);
   const actions = (
     <>
       <Button onClick={onClose}>{t('actions:close')}</Button>
+      {previous?.config && replacedBy(previous.config) !== null && (
+        <CommandButton
+          command={{ kind: 'streamDelete', stream: previous.key }}
+          name={previous.name}
+          label={t('handovers:previous.delete')}
+        />
+      )}
       {controls.includes('abandon') && (
         <Button onClick={() => setAbandoning(true)}>{t('handovers:control.abandon')}</Button>
       )}
@@ -167,5 +178,6 @@ function describeTally(t: Translate, { kind, steps, tally }: Handover): readonly
       ? [t(redelivered === 0 ? 'handovers:tally.noneAgain' : 'handovers:tally.redelivered', { amount: redelivered })]
       : []),
     t('handovers:tally.restart'),
+    t('handovers:tally.define'),
   ];
 }

@@ -2,14 +2,17 @@ import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { isStopped } from '#domain/cluster/balance/copies/copy-balance.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { failoverMarkIn } from '#domain/cluster/model/failover-mark.ts';
-import { replacedBy } from '#domain/cluster/model/previous-copy.ts';
+import { replacedBy, successorOf } from '#domain/cluster/model/previous-copy.ts';
 import { isClosed } from '#domain/base/closed-subject.ts';
 import { useCopies } from '#state/cluster/use-copies.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { useFlows } from '#state/flows.tsx';
 import { useEndAccounts } from '#state/handovers/use-end-names.ts';
 import { handoverOf, useHandovers } from '#state/handovers/use-handovers.ts';
+import { useClusterKey } from '#state/use-page-search.ts';
 import { fullName } from '#text/name-label.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation } from '#ui/translate.ts';
@@ -18,7 +21,8 @@ import { describeFailoverLoss, describeWhereabouts, namesOfLeg } from '#widgets/
 /** Says what a conversion or a failover is doing with a stream, or has left of it. The stream may not exist meanwhile. */
 export function HandoverNotice({ stream: key }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
-  const { HandoverButton } = useFlows();
+  const { HandoverButton, CommandButton } = useFlows();
+  const cluster = useClusterKey();
   const accountName = useEndAccounts();
   const handover = handoverOf(useHandovers().handovers, key);
   const config = useStream(key)?.config;
@@ -36,10 +40,22 @@ export function HandoverNotice({ stream: key }: { readonly stream: StreamKey }) 
     );
   }
   const successor = config ? replacedBy(config) : null;
-  if (successor !== null) {
+  if (config && successor !== null) {
     const name = fullName(successor);
+    const next = successorOf(key, config);
+    const deletion = { command: { kind: 'streamDelete', stream: key }, name: streamPlace(key).name } as const;
+    const actions = (
+      <>
+        {next?.cluster === null && (
+          <ButtonLink href={paths.stream(cluster, streamPlace(next.stream))}>
+            {t('handovers:openStream', { to: name })}
+          </ButtonLink>
+        )}
+        {CommandButton && <CommandButton {...deletion} label={t('handovers:previous.delete')} />}
+      </>
+    );
     return (
-      <Notice tone="unknown" title={t('handovers:previous.title', { name })}>
+      <Notice tone="unknown" title={t('handovers:previous.title', { name })} actions={actions}>
         {t('handovers:previous.body', { name })}
       </Notice>
     );

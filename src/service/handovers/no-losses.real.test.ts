@@ -10,6 +10,7 @@ import { newestLine } from '#scripts/nats-server/lines.ts';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import type { ConversionChoices, HandoverChoices } from '#domain/handovers/handover.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
+import { failureQuery } from '#testing/engine/failing.ts';
 import { valueOf } from '#testing/nats-home.ts';
 import { connectNatsJs } from '#testing/resend/applications.ts';
 import { startSharedService } from '#testing/shared-service.ts';
@@ -34,6 +35,12 @@ afterAll(async () => {
 
 async function publish(subject: string, bodies: readonly string[]) {
   for (const body of bodies) await jetstream(app).publish(subject, body);
+}
+
+/** Only a large stream is copied by a mirror. */
+async function enlarge(prefix: string) {
+  for (let at = 0; at < 20_000; at += 1) app.publish(`${prefix}.${at}`);
+  await publish(`${prefix}.last`, ['']);
 }
 
 function addConsumer(stream: string, name: string, config: object = { durable_name: name }) {
@@ -96,6 +103,7 @@ async function startService() {
       { what: `the start of ${choices.kind}` },
     );
   return {
+    ann,
     start,
     rest,
     find,
@@ -116,13 +124,20 @@ describe('a conversion', () => {
     expect(await received('S', 'C')).toEqual(numbers(1, 200));
   });
 
-  it('copies conditional writes, and ends with the previous stream closed and labelled', async () => {
-    await createStream(cluster, { name: 'S', subjects: ['s'], storage: 'memory' });
-    await jetstream(app).publish('s', '1', { expect: { streamName: 'S', lastSequence: 0 } });
+  it('by a mirror copies conditional writes', async () => {
+    await createStream(cluster, { name: 'S', subjects: ['s.*'] });
+    await jetstream(app).publish('s.a', '1', { expect: { streamName: 'S', lastSequence: 0 } });
     const batch = headers();
     batch.set('Nats-Batch-Note', 'removed by a mirror');
-    await jetstream(app).publish('s', '2', { headers: batch });
-    await publish('s', numbers(3, 300));
+    await jetstream(app).publish('s.a', '2', { headers: batch });
+    await enlarge('s');
+    const ended = await (await startService()).run(conversion('S', { storage: 'memory' }));
+    expect([ended.state, ended.steps[0]?.name, ended.tally.verified]).toEqual(['done', 'mirror', 2 * 20_003]);
+  });
+
+  it('ends with the previous stream closed and labelled', async () => {
+    await createStream(cluster, { name: 'S', subjects: ['s'], storage: 'memory' });
+    await publish('s', numbers(1, 300));
     const service = await startService();
     expect(await service.run(conversion('S'))).toMatchObject({ state: 'done' });
     expect(await service.run(conversion('S', {}, 'T'))).toMatchObject({ state: 'done' });
@@ -136,11 +151,61 @@ describe('a conversion', () => {
     }
   });
 
+  it.for(['S', 'T'])('to %s takes the failed messages and the expected assets along', async (name) => {
+    await createStream(cluster, { name: 'S', subjects: ['s'] });
+    await addConsumer('S', 'C');
+    await publish('s', numbers(1, 3));
+    const { ann, run } = await startService();
+    const assets = ann.watch('expectedAssets');
+    await expect.poll(() => ann.value('editExpected', { kind: 'save' })).toBeNull();
+    const failures = async () => (await ann.value('listFailures', failureQuery({}))).rows;
+    await expect.poll(async () => (await ann.value('listFailures', failureQuery({}))).firstListened).not.toBeNull();
+    (await takeOne('S', 'C')).term();
+    await expect.poll(failures).toHaveLength(1);
+
+    expect(await run(conversion('S', { storage: 'memory' }, name))).toMatchObject({ state: 'done' });
+    const expected = () =>
+      assets()
+        .filter(({ state }) => state !== 'new')
+        .map(({ stream, state }) => [stream, state]);
+    await expect.poll(expected).toEqual([
+      [keyOf(name), 'matching'],
+      [keyOf(name), 'matching'],
+    ]);
+    // Until it is listed, the deletion of the old stream could still take the failed message with it.
+    const activity = ann.watch('activity');
+    await expect.poll(() => name === 'T' || activity().some(({ kind }) => kind === 'streamDeleted')).toBe(true);
+    const [failure] = await failures();
+    expect(await ann.value('previewFailures', [{ account: failure!.account, id: failure!.id }])).toMatchObject({
+      previews: [{ subject: 's' }],
+    });
+    expect(await failures()).toMatchObject([{ stream: keyOf(name), sequence: 1, state: 'waiting' }]);
+  });
+
+  it('counts what only the previous copy holds, also against a stream that was created again', async () => {
+    await createStream(cluster, { name: 'S', subjects: ['s'] });
+    await publish('s', numbers(1, 300));
+    const { ann, run } = await startService();
+    await run(conversion('S', {}, 'T'));
+    const only = async () => valueOf(await ann.value('comparePreviousCopy', { stream: keyOf('S') }));
+    await publish('s', ['301']);
+    await expect.poll(only).toBe(0);
+    await askApp(cluster, 'STREAM.PURGE.T', { seq: 11 });
+    await askApp(cluster, 'STREAM.MSG.DELETE.T', { seq: 300 });
+    expect(await only()).toBe(11);
+    await askApp(cluster, 'STREAM.DELETE.T');
+    expect(await only()).toBe(300);
+    await createStream(cluster, { name: 'T', subjects: ['s'] });
+    await publish('s', numbers(1, 300));
+    expect(await only()).toBe(300);
+  });
+
   it('does not lose a message in place of one that is erased under a limit per subject', async () => {
     await createStream(cluster, { name: 'S', subjects: ['s.*'], max_msgs_per_subject: 3 });
     await publish('s.first', ['0']);
     await publish('s.a', ['1', '2', '3']);
-    await addConsumer('S', 'C');
+    await addConsumer('S', 'C', { durable_name: 'C', filter_subjects: ['s.first', 's.a'] });
+    await enlarge('s');
     const outstanding = await takeOne('S', 'C');
     const service = await startService();
     const id = await service.start(conversion('S', {}, 'T'));

@@ -3,17 +3,23 @@ import { HandoverRun, type HandoverHost } from '#commands/handovers/handover-run
 import { readPlan, type PlanHost } from '#commands/handovers/read-plan.ts';
 import { siteOf } from '#commands/handovers/site.ts';
 import type { Ops } from '#contract/contract.ts';
+import { withSuccessor } from '#domain/actions/expected/successor.ts';
 import { keepMapIdentity } from '#domain/base/equality.ts';
-import { accountInKey, type AccountId } from '#domain/base/ids.ts';
+import { accountInKey, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
 import { allOpenConnections, isLeafNode } from '#domain/cluster/model/client-list.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { likelyPullers } from '#domain/cluster/model/likely-workers.ts';
+import { successorOf } from '#domain/cluster/model/previous-copy.ts';
+import { moveFailures } from '#domain/failures/move-failures.ts';
 import { isBeforeSwitch, isOver } from '#domain/handovers/course.ts';
 import type { DestinationAccount, Handover, HandoverChoices, Leg } from '#domain/handovers/handover.ts';
 import { refusedPlan, type OrderedPlan } from '#domain/handovers/plan.ts';
 import { newRecord, type HandoverRecord } from '#domain/handovers/record.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
+import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { ExpectedModule } from '#engine/modules/expected/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { UsageModule } from '#engine/modules/usage/module.ts';
 import { notAvailable, type OpHandler, type OpHandlers } from '#engine/serving/op-server.ts';
@@ -22,12 +28,17 @@ import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/
 import { randomId } from '#lib/random-id.ts';
 import { err, ok } from '#lib/result.ts';
 import { Serial } from '#lib/serial.ts';
-import type { HandoverAttempt } from '#commands/handovers/step-error.ts';
+import { countOnlyIn } from '#commands/handovers/compare.ts';
+import { HandoverStream } from '#commands/handovers/handover-stream.ts';
+import { attempt, type HandoverAttempt } from '#commands/handovers/step-error.ts';
 import { OriginNotes } from './origin-notes.ts';
 import { remoteSite, type OtherClusters } from './other-sites.ts';
 import { handoversDocument, originsDocument, readHandovers, readOrigins } from './saved.ts';
 
 type Host = HandoverHost & PlanHost;
+
+/** For how long a comparison repeats a request while a person waits (ms). */
+const patience: DurationMs = 10_000;
 
 /** The conversions and failovers of one cluster: plans them, lists them, and keeps the unfinished ones on disk. */
 export class ServedHandovers implements EngineModule {
@@ -58,6 +69,9 @@ export class ServedHandovers implements EngineModule {
       const planned = await this.#plan(host, choices, person);
       return planned.ok ? ok(planned.value.plan) : planned;
     }),
+    comparePreviousCopy: this.#handler((host, { stream }, person, signal) =>
+      this.#compare(host, stream, person, signal),
+    ),
     startHandover: this.#handler((host, request, person) => this.#starts.run(() => this.#start(host, request, person))),
     controlHandover: this.#handler(async (_, { id, stream, control }, person) => {
       const run = this.#runs.get(id);
@@ -70,6 +84,7 @@ export class ServedHandovers implements EngineModule {
     const { modules, onError } = this.context;
     void this.#open()?.catch(onError);
     this.#notes?.update(model, () => modules.get(BalancesModule).book.copies.all(model)).catch(onError);
+    this.#noteConversions();
     for (const [id, run] of this.#runs)
       if (isOver(run.record) && !modules.get(RunsModule).rows.has(id)) this.#runs.delete(id);
   }
@@ -79,10 +94,12 @@ export class ServedHandovers implements EngineModule {
     for (const run of this.#runs.values()) run.stop();
   }
 
-  #handler<Args, Value>(work: (host: Host, args: Args, person: string) => Promise<Value>): OpHandler<Args, Value> {
-    return async (args, { page }) => {
+  #handler<Args, Value>(
+    work: (host: Host, args: Args, person: string, signal: AbortSignal) => Promise<Value>,
+  ): OpHandler<Args, Value> {
+    return async (args, { page, signal }) => {
       const host = await this.#open();
-      return host && page.service ? ok(await work(host, args, page.service.person)) : notAvailable;
+      return host && page.service ? ok(await work(host, args, page.service.person, signal)) : notAvailable;
     };
   }
 
@@ -118,6 +135,7 @@ export class ServedHandovers implements EngineModule {
           () => false,
         );
       },
+      handOn: (record) => this.#handOn(record),
       linksOf: (stream) => modules.get(BalancesModule).book.copies.of(stream, model()),
       noteOf: (mirror) => this.#notes?.of(mirror),
       clientsOf: (account) => this.#clientsOf(account),
@@ -152,6 +170,32 @@ export class ServedHandovers implements EngineModule {
       holder !== undefined ||
       (planned.ok && this.#rivalsOf(choices, planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record)));
     return isBusy ? ok(refusedPlan('busy')) : planned;
+  }
+
+  async #compare(host: Host, stream: StreamKey, person: string, signal: AbortSignal): HandoverAttempt<number> {
+    const config = host.deps.model()?.streams.get(stream)?.config;
+    const successor = config ? successorOf(stream, config) : null;
+    if (successor === null) return err({ kind: 'streamGone' });
+    if (!(await this.#mayActIn(successor.cluster, person)))
+      return err({ kind: 'request', failure: { kind: 'denied' } });
+    const wait = { clock: host.deps.clock, signal, timeout: patience };
+    const other = new HandoverStream(host.siteOf(successor.cluster), successor.stream, wait);
+    return attempt(() => countOnlyIn(new HandoverStream(host.siteOf(null), stream, wait), other));
+  }
+
+  /** Gives the stream that has taken over what Conclave keeps about the converted one. It may be called twice. */
+  async #handOn({ legs, person, lastSeq }: HandoverRecord): Promise<void> {
+    const { modules } = this.context;
+    const [from, to] = [legs[0]?.from.stream, legs.at(-1)?.to];
+    if (from === undefined || to === undefined) return;
+    const successor = to.cluster === null ? to.stream : null;
+    if (successor !== null) moveFailures(modules.get(ActivityModule).failures, from, successor, lastSeq);
+    const expected = modules.get(ExpectedModule).list;
+    if (expected.status?.kind === 'none') return;
+    await expected.change(
+      () => [accountInKey(successor ?? from)],
+      (list, model, at) => withSuccessor(list, [from, successor], model, { at, by: person }),
+    );
   }
 
   /** The service has checked the person's role in this cluster, but not in another. */
@@ -197,6 +241,16 @@ export class ServedHandovers implements EngineModule {
     return started.ok ? ok(head.id) : started;
   }
 
+  /** A conversion that keeps the name deletes its stream, and the failed messages must outlast that. */
+  #noteConversions(): void {
+    const { convertedUntil } = this.context.modules.get(ActivityModule).failures;
+    const now = this.context.clock.now();
+    const records = [...this.#runs.values()].map(({ record }) => record);
+    const converting = records.filter((one) => one.legs.length > 1 && !isOver(one)).map(({ stream }) => stream);
+    for (const [stream, until] of convertedUntil) convertedUntil.set(stream, Math.min(until, now));
+    for (const stream of converting) convertedUntil.set(stream, Infinity);
+  }
+
   #list(run: HandoverRun): void {
     const { id, kind, stream, person, startedAt } = run.record;
     const status = () => run.runner.status();
@@ -206,6 +260,7 @@ export class ServedHandovers implements EngineModule {
     const holds = () => (isOver(run.record) ? [] : own);
     const head = { task: { kind, stream }, account: accountInKey(stream), person, byTenant: false, startedAt };
     this.#runs.set(id, run);
+    this.#noteConversions();
     this.context.modules.get(RunsModule).add(head, { status, holds, hasOwnControls: true }, id);
     this.context.onChange();
   }

@@ -62,12 +62,12 @@ export function useFailureImpactRows() {
 }
 
 /** One stream by key. `null`: not in the model. `undefined`: its account has not been read yet. */
-export function useStream(key: StreamKey): StreamModel | null | undefined {
+export function useStream(key: StreamKey | null): StreamModel | null | undefined {
   const row = useSelected('streams', {}, (listing) =>
     listing.loaded ? (listing.rows.find((stream) => stream.key === key) ?? null) : undefined,
   );
   const listed = useSelected('streams', {}, ({ rows }) => (row === null ? rows.length : Infinity));
-  const { account } = streamPlace(key);
+  const account = key && streamPlace(key).account;
   const isBeingRead = useSelected('cluster', {}, ({ rows }) =>
     rows.some(({ accounts, summary }) => {
       if (listed < summary.streams) return true;

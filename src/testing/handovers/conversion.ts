@@ -12,6 +12,8 @@ import { ask, readAll, Applications, workers, type Home, type ReadMessage } from
 type Settings = Pick<ConversionChoices, 'storage' | 'retention'>;
 
 export interface ConversionCase {
+  /** A mirror copies only a large stream, and only if its messages have no IDs. */
+  readonly isForMirror?: true;
   readonly from?: Partial<Settings> & Readonly<Record<string, unknown>>;
   readonly to: Partial<Settings> & { readonly renamed?: true; readonly login?: 'orders'; readonly cluster?: string };
 }
@@ -35,7 +37,8 @@ export class Conversion {
   #ballast = 0;
   #config: object = {};
 
-  constructor(lab: HandoverLab, { from, to }: ConversionCase) {
+  constructor(lab: HandoverLab, { from, to, isForMirror }: ConversionCase) {
+    this.traffic.hasIds = !isForMirror;
     const homeOf = (label: string) => {
       const cluster = lab.clusters[label]!;
       return { cluster, server: cluster.servers.at(-1)!.name, replicas: Math.min(3, cluster.servers.length) };
@@ -60,6 +63,8 @@ export class Conversion {
     await traffic.publisher.publish(300);
     for (const seq of [1, 7, 8, 200]) await this.delete(client, seq);
     this.#before = await readAll(client, name);
+    for (; !traffic.hasIds && this.#ballast < 20_000; this.#ballast += 500)
+      await Promise.all(Array.from({ length: 500 }, () => jetstream(client).publish(`${traffic.prefix}.none`)));
     this.#config = (await ask(client, `STREAM.INFO.${name}`))['config'] as object;
     this.#clients = [client, await traffic.connect(this.next)];
     await traffic.startWorkers(this.old);
@@ -102,7 +107,8 @@ export class Conversion {
     const [home, client] = isBack ? [this.old, this.#clients[0]!] : [this.next, this.#clients[1]!];
     // The plan has said that applications may need a restart. A push consumer takes only one subscriber.
     await traffic.publisher.stop();
-    const forgetsIds = plan.notes.some(({ code }) => code === 'forgetsIds');
+    const forgetsIds = plan.figures?.kind === 'convert' && !plan.figures.keepsIds;
+    if (!traffic.hasIds) expect(plan.figures).toMatchObject({ way: 'mirror' });
     if (
       !forgetsIds &&
       !mayRepeat &&
@@ -173,9 +179,9 @@ export class Conversion {
 
   /** `mayDouble`: a killed leader may have stored a message without acknowledging it, and the plan has said what follows. */
   async #judgeMessages(client: NatsConnection, stream: string, mayDouble: boolean): Promise<void> {
-    const all = await readAll(client, stream);
-    const published = all.filter(({ body }) => body.startsWith(this.traffic.name));
-    expect(all.length - published.length).toBe(this.#ballast);
+    const published = await this.traffic.stored(client, stream);
+    const messages = published.length + this.#ballast;
+    expect(await ask(client, `STREAM.INFO.${stream}`)).toMatchObject({ state: { messages } });
     const stored = mayDouble ? [...new Map(published.map((one) => [one.body, one])).values()] : published;
     const wanted = [...this.traffic.publisher.acknowledged].filter(([body]) => !this.#deleted.has(body));
     expect(stored.map(({ seq, body }) => `${seq} ${body}`).sort()).toEqual(

@@ -6,7 +6,7 @@ import { startLab, type HandoverLab } from './lab.ts';
 
 /** The judge of plans has the conversions within an account. With the release lines that each runs on. */
 const conversions: readonly (readonly [string, readonly Line[], ConversionCase])[] = [
-  ['from file to memory', ['2.12'], { to: { storage: 'memory' } }],
+  ['from file to memory', ['2.12'], { to: { storage: 'memory' }, isForMirror: true }],
   ['to a work queue', [newestLine], { to: { retention: 'workqueue' } }],
   ['a stream in memory to another account', [newestLine], { from: { storage: 'memory' }, to: { login: 'orders' } }],
   [

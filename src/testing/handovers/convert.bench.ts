@@ -17,6 +17,7 @@ it('converts a stream of 1 GB in constant memory', { timeout: 1_200_000 }, async
   });
   const { home: cluster } = lab.clusters;
   const traffic = new Applications('big');
+  traffic.hasIds = false;
   onTestFinished(() => traffic.stop().then(() => lab.dispose()));
   const client = await traffic.connect({ cluster, server: 'n1', login: 'app', stream: 'BIG' });
   const { user, password } = cluster.logins.app;

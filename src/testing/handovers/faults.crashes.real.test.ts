@@ -14,7 +14,7 @@ import { useSmallDisks } from './small-disks.ts';
 import { ask, readAll } from './traffic.ts';
 
 const ways = {
-  'a mirror': { one: { to: { storage: 'memory' } }, steps: conversionSteps('mirror', 2) },
+  'a mirror': { one: { to: { storage: 'memory' }, isForMirror: true }, steps: conversionSteps('mirror', 2) },
   'a snapshot': { one: { to: { login: 'orders' } }, steps: conversionSteps('snapshot', 1) },
   'two snapshots': {
     one: { from: { retention: 'workqueue' }, to: { retention: 'limits' } },
@@ -29,7 +29,7 @@ const atEachStep = (way: keyof typeof ways) =>
 const kills = [
   ...atEachStep('a mirror'),
   ...atEachStep('a snapshot').slice(0, 5),
-  ...atEachStep('two snapshots').slice(5, 8),
+  ...atEachStep('two snapshots').slice(4, 8),
 ];
 
 beforeAll(buildGoWorker, 600_000);
@@ -63,7 +63,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     { way: 'a mirror', step: 1 },
     { way: 'a mirror', step: 6 },
     { way: 'a snapshot', step: 2 },
-    { way: 'two snapshots', step: 7 },
+    { way: 'two snapshots', step: 6 },
   ] as const)('by $way, it is taken back at step $step', async ({ way, step }) => {
     const conversion = await new Conversion(lab, ways[way].one).prepare();
     await conversion.addBallast();
@@ -88,7 +88,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     for (const message of [second, fourth]) await message.ackAck();
     const { id, plan } = await lab.start(conversion.choices);
     const ended = await lab.rest(id);
-    expect(plan.notes.find(({ code }) => code === 'redelivery')?.amount).toBeGreaterThanOrEqual(2);
+    expect(plan.redelivered).toBeGreaterThanOrEqual(2);
     expect([ended.tally.redelivered, (await next()).seq, (await next()).seq]).toEqual([2, third.seq, fourth.seq]);
     await conversion.judge(ended, plan);
   });
@@ -102,7 +102,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
   });
 
   it('stops, and deletes nothing, if the copy lacks a message', async () => {
-    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const conversion = await new Conversion(lab, { to: { renamed: true }, isForMirror: true }).prepare();
     const { plan, saved } = await killServiceAt(lab, 1, conversion);
     const client = await conversion.traffic.connect(conversion.old);
     await ask(client, `STREAM.MSG.DELETE.${conversion.next.stream}`, { seq: 100 });
@@ -124,6 +124,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     const conversion = await new Conversion(lab, {
       from: { storage: 'memory', num_replicas: 1 },
       to: { storage: 'file' },
+      isForMirror: true,
     }).prepare();
     const { name, traffic } = conversion;
     const client = await traffic.connect(conversion.old);
@@ -148,11 +149,11 @@ describe('under traffic', { timeout: 300_000 }, () => {
     expect(await lab.rest(id)).toMatchObject({ state: 'stopped', trouble: { kind: 'streamGone' } });
     await lab.control(id, 'abandon');
     expect(await readAll(client, name)).toEqual(stored);
-    expect((await readAll(client, `${name}_CONVERTING`)).length).toBeGreaterThan(290);
+    expect((await traffic.stored(client, `${name}_CONVERTING`)).length).toBeGreaterThan(290);
   });
 
   it('keeps a limit that a person has raised while it was stopped', async () => {
-    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const conversion = await new Conversion(lab, { to: { renamed: true }, isForMirror: true }).prepare();
     const { plan, saved } = await killServiceAt(lab, 1, conversion, () =>
       conversion.editCopy({ max_bytes: 50_000_000 }),
     );
@@ -161,7 +162,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
 
   it('leaves no mirror on a server that was down during the switch', async () => {
     const { home } = lab.clusters;
-    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const conversion = await new Conversion(lab, { to: { renamed: true }, isForMirror: true }).prepare();
     const { plan, saved } = await killServiceAt(lab, 2, conversion, () => home.kill('n2'));
     await untilLastStep(lab, saved);
     await home.start('n2');
@@ -191,17 +192,17 @@ describe('under traffic', { timeout: 300_000 }, () => {
 });
 
 it.for([
-  { way: 'a mirror', label: 'home', to: { renamed: true }, then: 'resume' },
-  { way: 'a snapshot', label: 'other', to: { cluster: 'other' }, then: 'takeBack' },
+  { way: 'a mirror', label: 'home', one: { to: { renamed: true }, isForMirror: true }, then: 'resume' },
+  { way: 'a snapshot', label: 'other', one: { to: { cluster: 'other' } }, then: 'takeBack' },
 ] as const)(
   'by $way, no message is lost when the target’s disk is full',
   { timeout: 480_000 },
-  async ({ label, to, then }, { onTestFinished }) => {
+  async ({ label, one, then }, { onTestFinished }) => {
     const launcher = new Launcher(temporaryFolder(), (await ensureNatsServer({ line: newestLine })).path);
     const small = { ...three, binary: launcher.binary, clusterName: 'SMALL' };
     const lab = await startLab(newestLine, label === 'home' ? { home: small } : { home: three, other: small });
     onTestFinished(() => lab.dispose());
-    const conversion = await new Conversion(lab, { to }).prepare();
+    const conversion = await new Conversion(lab, one).prepare();
     const { traffic } = conversion;
     await traffic.publisher.stop();
     await conversion.addBallast();

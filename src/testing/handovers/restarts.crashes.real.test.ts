@@ -6,7 +6,7 @@ import { buildGoWorker } from '#testing/resend/applications.ts';
 import { Conversion, keyOf } from './conversion.ts';
 import { killServiceAt, resumed, startWatchedLab, untilLastStep } from './interruptions.ts';
 import type { HandoverLab } from './lab.ts';
-import { ask, readAll } from './traffic.ts';
+import { ask } from './traffic.ts';
 
 interface Jsz {
   account_details: { stream_detail?: { name: string; state: { first_seq: number } }[] }[];
@@ -30,7 +30,10 @@ describe('a handover', { timeout: 300_000 }, () => {
 
   it('switches to Interest retention only when a server that was down is back, which so keeps its messages', async () => {
     const { home } = lab.clusters;
-    const conversion = await new Conversion(lab, { to: { renamed: true, retention: 'interest' } }).prepare();
+    const conversion = await new Conversion(lab, {
+      to: { renamed: true, retention: 'interest' },
+      isForMirror: true,
+    }).prepare();
     const { name, traffic, next } = conversion;
     const client = await traffic.connect(conversion.old);
     // This consumer needs every message.
@@ -48,7 +51,7 @@ describe('a handover', { timeout: 300_000 }, () => {
 
   it('keeps the old stream until a replica that has lost messages in a restart is rebuilt', async () => {
     const { home } = lab.clusters;
-    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const conversion = await new Conversion(lab, { to: { renamed: true }, isForMirror: true }).prepare();
     await conversion.addBallast();
     const { name, traffic, next } = conversion;
     const client = await traffic.connect(conversion.old);
@@ -74,7 +77,7 @@ describe('a handover', { timeout: 300_000 }, () => {
 
   it('does not switch if a damaged replica has become the old stream’s leader', async () => {
     const { home } = lab.clusters;
-    const conversion = await new Conversion(lab, { to: { storage: 'memory' } }).prepare();
+    const conversion = await new Conversion(lab, { to: { storage: 'memory' }, isForMirror: true }).prepare();
     await conversion.addBallast();
     const { name, traffic } = conversion;
     const replicas = new ReplicaLab(home);
@@ -89,7 +92,7 @@ describe('a handover', { timeout: 300_000 }, () => {
     await replicas.lead(name, 'n1');
     await traffic.publisher.stop();
     const client = await traffic.connect(conversion.old);
-    expect(await readAll(client, name)).toHaveLength(traffic.publisher.acknowledged.size - 4 + 300);
+    expect(await traffic.stored(client, name)).toHaveLength(traffic.publisher.acknowledged.size - 4);
     await lab.control(saved.id, 'abandon');
   });
 

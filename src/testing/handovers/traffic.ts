@@ -42,10 +42,13 @@ export async function ask(client: NatsConnection, what: string, body?: object): 
   return waitFor(send, { what });
 }
 
-export async function readAll(client: NatsConnection, stream: string): Promise<readonly ReadMessage[]> {
+export async function readAll(client: NatsConnection, stream: string, filter = '>'): Promise<readonly ReadMessage[]> {
   const all: ReadMessage[] = [];
   for (;;) {
-    const reply = await ask(client, `STREAM.MSG.GET.${stream}`, { seq: (all.at(-1)?.seq ?? 0) + 1, next_by_subj: '>' });
+    const reply = await ask(client, `STREAM.MSG.GET.${stream}`, {
+      seq: (all.at(-1)?.seq ?? 0) + 1,
+      next_by_subj: filter,
+    });
     const message = reply['message'] as { seq: number; time: string; data: string } | undefined;
     if (message === undefined) return all;
     const { seq, ...rest } = message;
@@ -56,6 +59,7 @@ export async function readAll(client: NatsConnection, stream: string): Promise<r
 /** One publisher, which repeats each message until a stream has acknowledged it, and three workers. */
 export class Applications {
   readonly publisher: Publisher;
+  hasIds = true;
   readonly #workers: WorkerApplication[] = [];
   readonly #clients: NatsConnection[] = [];
 
@@ -68,7 +72,7 @@ export class Applications {
       const own = headers();
       for (const value of ['one', 'two']) own.append('Tag', value);
       const client = this.#clients[attempt % this.#clients.length]!;
-      const options = { msgID: body, headers: own, timeout: 1000, retries: 0 };
+      const options = { ...(this.hasIds && { msgID: body }), headers: own, timeout: 1000, retries: 0 };
       return jetstream(client).publish(`${prefix}.${consumerNames[number % 3]}`, body, options);
     };
     this.publisher = new Publisher(name, { send, pauseMs: 4, retryMs: 20 });
@@ -94,6 +98,12 @@ export class Applications {
       created.push(await ask(client, `CONSUMER.CREATE.${name}.${consumer}`, { stream_name: name, config: own }));
     }
     for (const reply of created) if ('error' in reply) throw new Error(JSON.stringify(reply));
+  }
+
+  /** What the stream holds for the workers. */
+  async stored(client: NatsConnection, stream: string): Promise<readonly ReadMessage[]> {
+    const all = await Promise.all(consumerNames.map((one) => readAll(client, stream, `${this.prefix}.${one}`)));
+    return all.flat().sort((a, b) => a.seq - b.seq);
   }
 
   /** Starts them anew, and leaves running those that are. */

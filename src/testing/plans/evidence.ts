@@ -66,6 +66,7 @@ export interface JudgedPlan extends Partial<
   readonly permit: { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly reason: string };
   /** It says that each consumer continues from its ack floor. */
   readonly redelivers?: true;
+  readonly keepsIds?: true;
   /** It says that a crash can stop a replica of the new stream, and that an update starts it again. */
   readonly mayNeedUpdate?: true;
 }

@@ -1,4 +1,5 @@
 /** Takes a conversion, a failover or the return of an origin through its plan to the outcome, with the service's code. */
+import { isAtLeast } from '#scripts/cluster/version.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import type { Outcome } from '#domain/actions/commands/command.ts';
 import { controlsOf, currentLeg, whereabouts } from '#domain/handovers/course.ts';
@@ -26,15 +27,15 @@ export async function planHandover(
   if (wish.kind === 'streamConvert') {
     const { storage, retention, num_replicas: replicas } = wish.change;
     const to = { cluster: null, stream: wish.isRenamed ? successor : stream };
-    return plan(conclave, { kind: 'convert', stream, to, storage, retention, replicas });
+    return planChoices(world, conclave, { kind: 'convert', stream, to, storage, retention, replicas });
   }
   await createMirror(world, one, wish);
-  const failover = await plan(conclave, { kind: 'failOver', stream: successor, subjects: [] });
+  const failover = await planChoices(world, conclave, { kind: 'failOver', stream: successor, subjects: [] });
   if (wish.kind === 'streamFailOver') return failover;
   const { outcome } = await failover.run();
   if (outcome.kind !== 'verified')
     throw new Error(`no failover of ${one.name}: ${JSON.stringify([failover.plan.permit, outcome])}`);
-  const back = await plan(conclave, { kind: 'comeBack', stream: successor, until: 'mirror' });
+  const back = await planChoices(world, conclave, { kind: 'comeBack', stream: successor, until: 'mirror' });
   return { ...back, plan: { ...failover.plan, ...back.plan } };
 }
 
@@ -45,23 +46,31 @@ async function createMirror({ insist }: PlanWorld, one: PlanCase, wish: Handover
 }
 
 /** Waits for what a person with the dialog open would see pass: replicas behind, or a link that is not known yet. */
-async function plan(conclave: OpenConclave, choices: HandoverChoices): Promise<Planned> {
+export async function planChoices(
+  { cluster }: PlanWorld,
+  conclave: OpenConclave,
+  choices: HandoverChoices,
+): Promise<Planned> {
   const ready = async () => {
     const made = valueOf(valueOf(await conclave.page.call('planHandover', choices)));
-    const mayStrand = made.figures?.kind === 'failOver' && made.figures.stranded.most !== 0;
-    return mayStrand || made.obstacles.some(({ code }) => code === 'unsettled') ? null : made;
+    const mayStrand =
+      made.obstacles.length === 0 && made.figures?.kind === 'failOver' && made.figures.stranded.most !== 0;
+    const codes = made.obstacles.map(({ code }) => code);
+    return mayStrand || codes.includes('unsettled') || codes.join() === 'needsSubjects' ? null : made;
   };
   const made = await waitFor(ready, { what: `a plan for ${choices.stream}`, timeoutMs: planWithin, intervalMs: 1000 });
-  return { plan: judged(made), run: () => run(conclave, choices, made) };
+  return { plan: judged(made, cluster.version), run: () => run(conclave, choices, made) };
 }
 
-function judged({ obstacles, removes, notes }: HandoverPlan): JudgedPlan {
+function judged({ obstacles, removes, redelivered, figures }: HandoverPlan, version: string): JudgedPlan {
+  const promotes = figures?.kind === 'failOver' || (figures?.kind === 'convert' && figures.way === 'mirror');
   const reason = obstacles.map(({ code }) => code).join();
   return {
     permit: reason === '' ? { kind: 'allowed' } : { kind: 'refused', reason },
     ...(removes && { removes }),
-    ...(notes.some(({ code }) => code === 'redelivery') && { redelivers: true }),
-    ...(notes.some(({ code }) => code === 'crashAfterPromotion') && { mayNeedUpdate: true }),
+    ...(figures?.kind === 'convert' && figures.keepsIds && { keepsIds: true }),
+    ...(redelivered > 0 && { redelivers: true }),
+    ...(promotes && !isAtLeast(version, 2, 15) && { mayNeedUpdate: true }),
   };
 }
 
@@ -98,6 +107,7 @@ function outcomeOf({ state, trouble, steps, step }: Handover): Outcome {
 /** The stream in which the handover says that the messages are. */
 function homeOf(handover: Handover): string {
   const { from, to } = handover.legs[currentLeg(handover)]!;
-  const isInOld = ['inOld', 'closed', 'switching', 'promoting'].includes(whereabouts(handover));
+  const isDeleting = handover.steps[handover.step]?.name === 'delete';
+  const isInOld = !isDeleting && ['inOld', 'closed', 'switching', 'promoting'].includes(whereabouts(handover));
   return streamPlace((isInOld ? from : to).stream).name;
 }

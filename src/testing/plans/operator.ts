@@ -36,7 +36,33 @@ const unseen: readonly RefusalReason[] = [
   ...(['serverAnswers', 'heardElsewhere', 'copyAnswers', 'notChanging', 'streamsUnknown', 'nameInUse'] as const),
 ];
 
-/** Waits for up to `patience` ms for a refusal to pass, as a person with the dialog open would. */
+/** Waits until the deadline for a refusal to pass, as a person with the dialog open would. */
+function planUntil(deadline: number, conclave: OpenConclave, command: Command): Promise<Plan> {
+  const decided = async () => {
+    const made = await conclave.page.call('planCommand', command);
+    if (!made.ok) throw new Error(made.error.code);
+    const { permit } = made.value;
+    if (permit.kind === 'refused' && permit.reason === 'backupNeedsConnection') await conclave.client();
+    const mayPass = permit.kind === 'refused' && (isTransientRefusal(permit.reason) || unseen.includes(permit.reason));
+    return mayPass && Date.now() < deadline ? null : made.value;
+  };
+  const timeoutMs = Math.max(0, deadline - Date.now()) + 30_000;
+  return waitFor(decided, { what: `a plan for ${JSON.stringify(command)}`, timeoutMs, intervalMs: 1000 });
+}
+
+export async function planRestore(
+  world: PlanWorld,
+  conclave: OpenConclave,
+  name: string,
+  patience: number,
+): Promise<Planned> {
+  const deadline = Date.now() + patience;
+  const { command, restore } = await backUpAndDelete(world, conclave, name);
+  const plan = await planUntil(deadline, conclave, command);
+  return { plan, run: async () => ({ outcome: await restore(plan) }) };
+}
+
+/** `patience`: for how long a refusal may pass (ms). */
 export async function planCase(
   world: PlanWorld,
   conclave: OpenConclave,
@@ -45,26 +71,10 @@ export async function planCase(
 ): Promise<Planned> {
   const { wish } = one;
   if (isHandover(wish)) return planHandover(world, conclave, one, wish);
+  if (wish.kind === 'streamRestore') return planRestore(world, conclave, one.name, patience);
   const { page, finish } = conclave;
   const deadline = Date.now() + patience;
-  async function planOf(command: Command): Promise<Plan> {
-    const decided = async () => {
-      const made = await page.call('planCommand', command);
-      if (!made.ok) throw new Error(made.error.code);
-      const { permit } = made.value;
-      if (permit.kind === 'refused' && permit.reason === 'backupNeedsConnection') await conclave.client();
-      const mayPass =
-        permit.kind === 'refused' && (isTransientRefusal(permit.reason) || unseen.includes(permit.reason));
-      return mayPass && Date.now() < deadline ? null : made.value;
-    };
-    return waitFor(decided, { what: `a plan for ${one.name}`, timeoutMs: patience + 30_000, intervalMs: 1000 });
-  }
-
-  if (wish.kind === 'streamRestore') {
-    const { command, restore } = await backUpAndDelete(world, conclave, one.name);
-    const plan = await planOf(command);
-    return { plan, run: async () => ({ outcome: await restore(plan) }) };
-  }
+  const planOf = (command: Command) => planUntil(deadline, conclave, command);
   let plan = await planOf(await commandOf(world, one, wish));
   const { command, effect } = plan;
   if (command.kind === 'serverRemove' && effect.kind === 'serverGoes')

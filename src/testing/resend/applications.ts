@@ -1,17 +1,12 @@
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { jetstream, type ConsumerMessages, type JsMsg } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import type { LoginName } from '#scripts/cluster/accounts.ts';
 import type { Cluster } from '#scripts/cluster/cluster.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { connectAs } from '#scripts/demo/client.ts';
-import { fingerprint } from '#scripts/setup/checkout.ts';
-import { buildWithGo } from '#scripts/setup/go.ts';
-import { cacheDirectory, programFile, root } from '#scripts/setup/run.ts';
+import { goApplication } from '#testing/go-application.ts';
 
 type SharedStyle = 'consume' | 'consume singly' | 'iterate' | 'push' | 'next' | 'fetch';
 
@@ -53,14 +48,8 @@ export class WorkerApplication {
   }
 }
 
-const goSource = fileURLToPath(new URL('./worker.go', import.meta.url));
-const goRelease = { module: 'github.com/nats-io/nats.go', version: '1.55.0', go: '1.25.0' };
-const goProgram = `${cacheDirectory}/go-worker/${goRelease.version}-${fingerprint([relative(root, goSource)])}/${programFile('worker')}`;
-
-export async function buildGoWorker(): Promise<void> {
-  const failure = existsSync(goProgram) ? undefined : await buildWithGo(goProgram, { ...goRelease, source: goSource });
-  if (failure !== undefined) throw new Error(`This check needs Go, to build an application on nats.go. ${failure}`);
-}
+const goWorker = goApplication(new URL('./worker.go', import.meta.url));
+export const buildGoWorker = goWorker.build;
 
 const urlOf = ({ cluster, server }: Pick<WorkerPlace, 'cluster' | 'server'>) =>
   `127.0.0.1:${cluster.server(server).clientPort}`;
@@ -80,7 +69,7 @@ export async function startWorker({ library, style }: WorkerKind, place: WorkerP
 
 function runGo(application: WorkerApplication, style: string, place: WorkerPlace): void {
   const { user, password } = place.cluster.logins[place.login ?? 'app'];
-  const child = spawn(goProgram, [urlOf(place), place.stream, place.consumer, style], {
+  const child = spawn(goWorker.path, [urlOf(place), place.stream, place.consumer, style], {
     env: { WORKER_USER: user, WORKER_PASSWORD: password },
     stdio: ['pipe', 'pipe', 'inherit'],
   });

@@ -95,6 +95,7 @@ export type RefusalReason =
   | 'needsBackup'
   /** The stream holds more than its limits, at which a new replica would stop. */
   | 'overLimit'
+  | 'unknownSetting'
   | BackupObstacle
   | 'backupFailed'
   /** The only replica that would stay is new; see the fault `newReplicaForgotten`. */

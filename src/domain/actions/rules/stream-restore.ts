@@ -12,6 +12,7 @@ import { millisecond } from '#domain/config/schema/duration.ts';
 import { parseJsonText } from '#domain/config/schema/json-text.ts';
 import { plain } from '#domain/config/schema/write.ts';
 import { readStreamConfig } from '#domain/config/stream/wire.ts';
+import { refusedSettings } from '#domain/copying/settings.ts';
 import {
   cliWithFallback,
   type Action,
@@ -40,7 +41,8 @@ export const streamRestore: Action<StreamRestoreCommand> = {
     const parts = newStreamParts(model, command, comparison, context);
     return assetPlan(command, newStreamKey(command), context, {
       ...parts,
-      reason: parts.reason ?? (isAnyRecentlyStarted(model, command, context) ? 'serverYoung' : null),
+      reason:
+        parts.reason ?? copyRefusal(command) ?? (isAnyRecentlyStarted(model, command, context) ? 'serverYoung' : null),
       request:
         comparison?.body == null
           ? null
@@ -67,6 +69,13 @@ export const streamRestore: Action<StreamRestoreCommand> = {
     return { kind: 'done', result: { kind: 'restored', messages: content.messages } };
   },
 };
+
+/** Under another name, a setting that Conclave does not know might make the copy act for its original. */
+function copyRefusal({ config, original }: StreamRestoreCommand): 'unknownSetting' | null {
+  const { reading } = readRequestedConfig(config, readStreamConfig);
+  const isRefused = reading && reading.config.name !== original && refusedSettings('restore', reading).length > 0;
+  return isRefused ? 'unknownSetting' : null;
+}
 
 /** Restored messages keep their times, so `max_age` removes those that have grown too old since they were stored. */
 export function expiredIn({ config, state, holding }: StreamRestoreCommand, now: LocalMs): Removal | undefined {

@@ -31,7 +31,7 @@ export interface AssetChangesDeps {
   readonly model: () => Pick<ClusterModel, 'accounts' | 'streams' | 'consumers'>;
   /** Whether an advisory on this channel would have arrived. */
   readonly isHeard: (account: AccountId, channel: EventChannel) => boolean;
-  readonly onStreamDeleted: (stream: StreamKey) => void;
+  readonly onStreamDeleted: (stream: StreamKey, at: LocalMs) => void;
 }
 
 /** Pairs the advisory of a change with that of its request, and lists the two as one entry. */
@@ -107,7 +107,7 @@ export class AssetChanges {
     const thread = mayRepeat ? threadOf(what.kind, about, client, what.isRoutine) : null;
     if (thread === null) log.endThreadsOf(about);
     log.add({ ...what, at, ...about, ...client }, thread);
-    if (what.kind === 'streamDeleted') onStreamDeleted(streamKey(first.domain, account, first.stream));
+    if (what.kind === 'streamDeleted') onStreamDeleted(streamKey(first.domain, account, first.stream), at);
   }
 
   #ofStream(change: Change): Verdict {

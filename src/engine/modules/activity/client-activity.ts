@@ -67,7 +67,7 @@ export class ClientActivity {
       log: history.activity.log,
       model: () => this.#model ?? { accounts: new Map(), streams: new Map(), consumers: new Map() },
       isHeard: (account, channel) => this.#isHeard(account, channel),
-      onStreamDeleted: (stream) => forgetStream(history.failures, stream),
+      onStreamDeleted: (stream, at) => forgetStream(history.failures, stream, at),
     });
   }
 

@@ -23,7 +23,7 @@ export function listPolledChanges(
     if (listed.get(key) === kind) return;
     const place = { kind: 'stream', stream: key } as const;
     log.add({ kind, at: next.now, subject: `${accountName}/${name}`, place, isPolled: true });
-    if (kind === 'streamDeleted') forgetStream(failures, key);
+    if (kind === 'streamDeleted') forgetStream(failures, key, from);
   };
   for (const [key, stream] of previous.streams) {
     // One that was only remembered from an earlier visit may have been deleted at any time.

@@ -17,6 +17,7 @@ import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { Deviation } from '#domain/cluster/diagnosis/expected/deviation.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { randomId } from '#lib/random-id.ts';
+import type { Result } from '#lib/result.ts';
 import { Serial } from '#lib/serial.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
 import type { ClusterDocuments } from '#engine/storage/document-store.ts';
@@ -26,6 +27,8 @@ import { listKind, revisionKind, tracesKind } from './expected-kinds.ts';
 const revisionPeriod: DurationMs = 10_000;
 /** A save polls so many accounts first. The others are as recent as the regular polls. */
 const maxRefreshed = 10;
+
+type ListChange = (list: ExpectedList | null, model: ClusterModel, at: LocalMs) => Result<ExpectedList, EditRefusal>;
 
 export interface ExpectedViewDeps extends Pick<ModuleContext, 'documents' | 'onError'> {
   readonly clock: Pick<Clock, 'now'>;
@@ -92,15 +95,20 @@ export class ExpectedView {
     return byKey;
   }
 
-  /** Resolves with `null` once the changed list is stored. */
   edit(edit: ListEdit, by: string | null): Promise<EditRefusal | null> {
+    const accounts = () => this.#accountsToPoll(edit);
+    return this.change(accounts, (list, model, at) => editList(list, edit, model, { at, by }));
+  }
+
+  /** Polls the accounts first. Resolves with `null` once the changed list is stored. */
+  change(accounts: () => readonly AccountId[], change: ListChange): Promise<EditRefusal | null> {
     return this.#queue.run(async () => {
       const { clock, documents, freshModel, onError } = this.#deps;
-      const model = await freshModel(this.#accountsToPoll(edit));
+      const model = await freshModel(accounts());
       const store = documents();
       if (store === null || model === null) return { reason: model?.link === 'live' ? 'reading' : 'notLive' };
       await this.#read(store);
-      const edited = editList(this.#list, edit, model, { at: clock.now(), by });
+      const edited = change(this.#list, model, clock.now());
       if (!edited.ok) return edited.error;
       const revision = randomId();
       try {

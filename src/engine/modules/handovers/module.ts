@@ -17,6 +17,7 @@ export class HandoversModule implements EngineModule {
     this.operations = this.#served?.operations ?? {
       handoverDestinations: () => notAvailable,
       planHandover: () => notAvailable,
+      comparePreviousCopy: () => notAvailable,
       startHandover: () => notAvailable,
       controlHandover: () => notAvailable,
     };

@@ -32,7 +32,7 @@ export default {
   lead: 'Downloads the entire stream as one file of up to {{limit}}, over the connection to account {{account}}. The stream stays available during the backup.',
   consumers: 'Include consumers',
   consumersHint:
-    'Saves each consumer’s position so that it resumes there after a restore. From nats-server 2.15 on, one with outstanding acks may resume at its ack floor.',
+    'Saves each consumer’s position so that it resumes there after a restore. From nats-server 2.15 on, one with outstanding acks may resume at its ack floor. Older servers leave out consumers that are kept in memory.',
   check: 'Check the stream first',
   checkHint:
     'The server checks all messages for corruption before it sends any data. It reports no progress during the check.',

@@ -77,6 +77,9 @@ export default {
     bucket: 'an old value would replace the current one in a bucket',
     sealed: 'the stream is sealed',
     noAck: 'the stream does not acknowledge what is published to it',
+    setting: 'the stream holds counters, or has a setting that Conclave does not know',
+    unrepeatable:
+      'a copy would not mean the same: it is a delete marker or a schedule, has an unknown Nats- header, or would lose its TTL',
     noDirect: 'direct delivery is not possible',
     badHeaders: 'the headers cannot be sent as they are',
     tooLarge: 'the message is too large with the headers that Conclave adds',

@@ -27,6 +27,8 @@ export default {
   otherStream: 'Another stream has stored a recovered message, because it listens on the same subject.',
   tooManyStranded:
     'The old origin has stored more than 500,000 messages since the failover. Replay them from its Messages tab instead.',
+  unrepeatable:
+    'The old origin holds a message with a Nats- header that Conclave does not know, so a copy might not mean the same. Save its messages, and give up this run.',
   lacks: {
     failOver:
       '{{to}} lacks the message with sequence {{sequence}}, which a consumer may still need. Resume once the consumers are past it, or cancel this run.',

@@ -38,6 +38,13 @@ export default {
   previous: {
     title: 'This is the previous copy of {{name}}.',
     body: 'A conversion has closed it, and nothing uses it. Delete it once your applications work with {{name}}.',
+    delete: 'Delete the previous copy…',
+    comparing: 'Comparing it with {{name}}…',
+    same: '{{name}} has every message of this previous copy.',
+    only_one: '{{count}} message is only in this previous copy. {{name}} no longer has it.',
+    only_other: '{{count}} messages are only in this previous copy. {{name}} no longer has them.',
+    unknown:
+      'It is unknown whether {{name}} has these messages. Only the service can compare the two, and it has to reach both.',
   },
   tookOver: {
     title: 'This stream took over from {{from}} in a failover.',
@@ -53,7 +60,7 @@ export default {
     convert:
       'Conclave copies the stream with the new settings, compares the copy message by message, and switches publishers and consumers over. A closed copy stays until you delete it.',
     failOver:
-      'The mirror becomes a stream of its own, takes the origin’s subjects, and gets the origin’s consumers at their last known positions.',
+      'The mirror becomes a stream of its own, takes the origin’s subjects, and gets the origin’s consumers at their last known positions. Applications must reach its servers, and consume under its name.',
     comeBack: 'The old origin may hold messages that never reached its mirror, and takes writes until it is closed.',
   },
   fields: {
@@ -100,20 +107,26 @@ export default {
     },
     pause: 'Publishers',
     paused: {
-      once: 'They are refused once, for an estimated {{time}} or less.',
-      twice: 'They are refused twice, each time for an estimated {{time}} or less.',
+      once: 'They are refused for an estimated {{time}} or less. Those that wait for no acknowledgement lose their messages.',
+      twice:
+        'They are refused twice, each time for an estimated {{time}} or less. Those that wait for no acknowledgement lose their messages.',
     },
     room: 'Room',
-    needs: 'Each replica of the copy needs {{room}}.',
-    needsOf: 'Each replica of the copy needs {{room}}, and the limits leave {{free}}.',
+    needs: 'Each replica of the copy needs {{room}}. Check that the servers have it.',
+    needsOf: 'Each replica of the copy needs {{room}}. The limits leave {{free}}, but check the disks.',
     kept: 'Kept',
     keeps_one: '{{count}} message so far, with its sequence, time and headers',
     keeps_other: '{{count}} messages so far, with their sequences, times and headers',
+    forgetsIds: 'The new stream may not recognise a repeated message ID.',
     stranded: 'Only in the origin',
     upTo_one: 'At most {{count}} message so far',
     upTo_other: 'At most {{count}} messages so far',
     seenAt: 'Origin last seen',
-    consumers: 'Consumers to create',
+    consumers: 'Consumers',
+    carried_one: '{{count}} continues from its ack floor.',
+    carried_other: '{{count}} continue from their ack floors.',
+    again: 'Messages that would now be delivered again: at most {{amount}}',
+    againSince: 'What they have processed since the origin was last seen is delivered again.',
     origin: 'Old origin',
     originOpen: '{{from}} takes writes. It is closed first, and its consumers are paused.',
     originClosed: '{{from}} is closed to publishers.',
@@ -124,8 +137,15 @@ export default {
     editable: 'This change needs no conversion. Make it with Edit or Scale.',
     badName:
       'A stream’s name cannot be empty, be longer than 255 bytes, or contain spaces, dots, wildcards or slashes.',
-    notPlain:
-      'Conclave does not convert buckets, object stores, or streams with counters, schedules, TTLs, roll-ups or sources ({{names}}). Stop its applications, back it up, and restore it with the new settings.',
+    notCopied:
+      'A copy would not behave the same with these settings: {{names}}. Stop the stream’s applications, back it up, and restore it with the new settings.',
+    notByMirror:
+      'These servers can convert a stream only through a mirror, which would not behave the same ({{names}}). Upgrade them to nats-server 2.15.',
+    idsTooYoung:
+      'These servers can convert a stream only through a mirror, which forgets message IDs, so a repeated message would be stored twice. Stop the publishers for the length of the duplicate window, or upgrade to nats-server 2.15.',
+    countersChange: 'A stream of counters must have Limits retention.',
+    bucketChanges:
+      'Clients expect a bucket to have this name and Limits retention. Change only its storage, replicas or account.',
     nameTaken:
       'A stream named {{names}} already exists there. If an earlier conversion has left it as its previous copy, delete it first.',
     subjectsTaken: 'These streams already listen on the same subjects there: {{names}}.',
@@ -175,61 +195,33 @@ export default {
   notes: {
     becomesQueue:
       'As a work queue, the stream drops the messages up to each consumer’s ack floor, including those that the consumer gave up.',
-    becomesInterest: 'With Interest retention, the stream drops every message that no consumer has left to process.',
-    interestLast:
-      'The new stream gets Interest retention last, when all of its servers are up. Until then, processed messages count against its limits, so it can refuse or discard messages sooner. If the run stops for long, raise those limits.',
     queueKeeps:
       'With Limits retention, acknowledged messages stay until a limit removes them. Check that the stream has one.',
     inMemory: 'In memory, the messages are lost if all of the stream’s servers are down at once.',
-    crashAfterPromotion:
-      'Before 2.15, a server that crashes within about a minute of the switch may not start its replica again. A stream with fewer than three replicas is then unavailable. Any edit of the stream, such as of its description, starts the replica.',
-    corePublishers:
-      'A publisher that waits for acknowledgements gets an error during the pause, and can try again. Messages that are published without waiting are not stored in that time.',
+    noMirror: 'A mirror would pause publishers for less time, but would not behave the same ({{names}}).',
     temporaryName:
       'While {{to}} takes the writes, clients that name the stream cannot read it or publish to it by that name.',
     newName: 'Applications must use the new name. The subjects stay the same.',
     newPlace: 'Applications must connect to the new account, domain or cluster. Conclave cannot move them.',
-    consumersWait:
-      'Durable and long-lived consumers are paused, get 10 s to acknowledge what they hold, and continue from their ack floors once the new stream is ready. Their counts of deliveries start again. Consumers: {{amount}}.',
-    redelivery:
-      'A message after a consumer’s first unacknowledged one is delivered again. Now that would be at most {{amount}}.',
-    ephemerals:
-      'Short-lived consumers are not kept, so their clients have to create them again. There are {{amount}} now.',
     policyChanges:
       'These consumers get the deliver policy by_start_sequence, so an application that creates them at its start gets an error: {{names}}.',
     restarts:
       'Some clients stop permanently when their consumer is deleted, such as Consume in nats.go. These applications receive messages in this account, and may need a restart afterwards: {{names}}.',
     restartsUnknown:
       'Some clients stop permanently when their consumer is deleted, such as Consume in nats.go, and need a restart afterwards. Conclave cannot list this account’s clients.',
-    roomUnknown: 'Conclave cannot see how much room the servers have. Check that yourself.',
-    diskUnseen:
-      'Servers report their limits, and not their disks. Check that the disks have the room: a server whose disk is full stops JetStream.',
-    diskAndMemory:
-      'Servers report their limits, and not their disks. Check that the disks have the room: a server whose disk is full stops JetStream, and so loses its streams in memory, including this one.',
     originClosed:
       '{{from}} responds. Its consumers are paused and it is closed to publishers before the mirror takes over.',
     originAway:
       'Conclave cannot close {{from}}. If it is still running, or comes back, it takes writes too. Conclave then raises an incident, and can recover the messages that only it holds.',
     originUnknown:
       'Conclave has never seen the origin. It cannot close it, carry over its consumers, or notice its return.',
-    positionsAged:
-      'Each consumer starts where it was last seen, and never after the mirror’s last message. It skips nothing, but gets again what it has processed since.',
     consumersStay: 'These consumers already exist on the mirror, and stay as they are: {{names}}.',
     ownLimits: 'The mirror keeps its own settings, of which these differ from the origin’s: {{names}}.',
-    forgetsIds:
-      'The stream that takes over does not know the IDs of all earlier messages. If a publisher repeats a message from before the switch, because it got no acknowledgement, that message can be stored twice.',
-    clientsStay:
-      'Conclave cannot move applications. They must reach the mirror’s servers, and consumers must use its name and domain.',
     appended:
-      'Recovered messages are published to {{to}}, where they get new sequences and times, and the header Conclave-Recovered. Its consumers get them even if the old origin’s consumers have processed them.',
-    sameContent:
-      'A message is left out if {{to}} has one with the same subject, headers and body. Without a Nats-Msg-Id, the two must also have been stored within 2 s.',
-    newerValues:
-      'This stream limits the messages of each subject, so a message is left out if its subject has a newer one.',
+      'Messages that {{to}} lacks are published to it with new sequences and times. Its consumers get them even if the old origin’s consumers have processed them.',
     originDeleted:
       'A stream cannot become a mirror, so {{from}} is then compared with {{to}}, deleted and created again. To return to it, fail over once more.',
     originConsumers: 'These consumers exist only on {{from}}, and are deleted with it: {{names}}.',
-    olderMessages: '{{from}} has messages that are older than any in {{to}}. They are deleted with it.',
   },
   states: {
     running: 'Under way',
@@ -243,7 +235,7 @@ export default {
   where: {
     inOld: 'All messages are in {{from}}, which takes writes.',
     closed: 'All messages are in {{from}}. It is being closed, or is closed, so publishers are refused.',
-    switching: 'All messages are in both {{from}} and {{to}}. Publishers are refused until {{to}} is open.',
+    switching: 'All messages are in {{to}}, which is not open yet, so publishers are refused.',
     switched: 'All messages are in {{to}}, which takes writes. {{from}} is closed.',
     converted:
       'All messages are in {{to}}, which takes writes. {{from}} is its closed previous copy. Delete that once your applications work.',
@@ -287,6 +279,8 @@ export default {
     pauses: 'Publishers were refused for {{times}}.',
     redelivered: 'Messages after the consumers’ known ack floors, which are delivered again: at most {{amount}}',
     noneAgain: 'No acknowledgement was outstanding when the consumers were carried over.',
+    define:
+      'If Terraform, NACK or an application defines this stream, change that definition before it is next applied. It may otherwise delete the stream.',
     restart: 'Check that each consumer’s application is receiving again, and restart it if not.',
     recovered: 'Messages that were recovered: {{amount}}',
     inBoth: 'Messages that both streams had stored: {{amount}}',

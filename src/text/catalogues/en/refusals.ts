@@ -26,6 +26,8 @@ export default {
     'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or add replicas first.',
   interestAtRisk:
     'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs nats-server 2.10.9 or newer, access to the account, half of the stream’s limits on messages and bytes free, and room in them for its recent messages, no limit for each subject, and an edit that changes nothing else. With three or more replicas, a follower can move without that, so let the leader step down first. Otherwise, sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
+  unknownSetting:
+    'The backup has a setting that Conclave does not know, so a copy might not behave the same. Restore it under its own name, or upgrade Conclave.',
   overLimit:
     'The stream holds more than its limits, so a new replica would lack the newest messages. Raise the limits, or purge the stream down to them.',
   needsBackup:

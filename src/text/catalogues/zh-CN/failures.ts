@@ -75,6 +75,8 @@ export default {
     bucket: '旧值会替换存储桶中的当前值',
     sealed: '流已封存',
     noAck: '流不确认发布给它的消息',
+    setting: '该流保存计数器，或含有 Conclave 不认识的设置',
+    unrepeatable: '副本的含义会不同：该消息是删除标记或计划消息、带有未知的 Nats- 消息头，或会失去其 TTL',
     noDirect: '无法直接投递',
     badHeaders: '消息头无法按原样发送',
     tooLarge: '加上 Conclave 添加的消息头后消息过大',
