@@ -81,6 +81,9 @@ export const projects = [
     maxConcurrency: 50,
   },
 
+  // Applications compare a converted, failed over or restored stream with one that was left alone.
+  { name: 'twins', include: ['src/**/*.twins.ts'], globalSetup: everyServer, maxConcurrency: 8 },
+
   // NATS Streaming and the move to JetStream.
   {
     name: 'streaming',
