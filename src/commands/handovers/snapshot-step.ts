@@ -3,6 +3,7 @@ import { withoutPaths } from '#domain/actions/commands/without-paths.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import { goWithSnapshot } from '#domain/handovers/consumers.ts';
+import type { HandoverError } from '#domain/handovers/handover.ts';
 import type { SeenStream } from '#domain/handovers/plan.ts';
 import { closedSettings, settingsIn } from '#domain/handovers/settings.ts';
 import { isBucket } from '#domain/handovers/uncopied.ts';
@@ -40,12 +41,19 @@ export const copyBySnapshot: Step = async (context) => {
     const copied = await attempt(() => transfer(context, original));
     if (copied.ok) break;
     await sleep(context.deps.clock, abandonTime, context.signal);
+    const isLast = transfers === maxTransfers || isTooLarge(copied.error);
     // What a restore has left could be read under the name that applications use.
-    if (transfers === maxTransfers) await attempt(() => deleteCopy(context));
-    if (transfers === maxTransfers || context.signal.aborted) stopStep(copied.error);
+    if (isLast) await attempt(() => deleteCopy(context));
+    if (isLast || context.signal.aborted) stopStep(copied.error);
   }
   if (context.record.legs.length > 1 && isLastLeg(context.record)) await reserveConsumers(context);
 };
+
+/** A restore refuses a message above the stream's `max_msg_size` or the server's `max_payload`, each time. */
+function isTooLarge(trouble: HandoverError): boolean {
+  const failure = trouble.kind === 'request' ? trouble.failure : null;
+  return failure?.kind === 'refused' && failure.description.includes('exceeds maximum');
+}
 
 /**
  * The clients of a bucket purge old chunks and markers by its name, also from a copy that has that name and is not open yet.

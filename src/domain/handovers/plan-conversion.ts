@@ -157,8 +157,11 @@ function notesOf({ choices, facts, way }: ConversionDraft, legs: number, isLong:
   const changed = consumers.filter(
     (one) => isCarried(one) && !(hasFeature(there.version, 'consumerReset') && isResettable(one.settings)),
   );
+  const open = consumers.filter(isCarried).reduce((sum, one) => sum + one.pending + one.ackPending, 0);
+  const staysQueue = retention === 'workqueue' && old['retention'] === retention;
   return notesOn(
     [
+      ['failedAgain', staysQueue && consumers.some(isCarried) && stream.messages - open],
       ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
       ['noMirror', isLong && way === 'snapshot' && canMirror(choices, facts) ? lostByMirror(facts) : []],
       ['queueKeeps', retention === 'limits' && old['retention'] !== retention],

@@ -75,6 +75,7 @@ export type ObstacleCode =
   | 'cannotMirror';
 
 export type NoteCode =
+  | 'failedAgain'
   | 'becomesQueue'
   | 'queueKeeps'
   | 'inMemory'

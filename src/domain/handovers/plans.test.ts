@@ -203,6 +203,8 @@ describe('the plan of a conversion', () => {
     const toQueue = convert({ retention: 'workqueue' }, {}, { consumers });
     expect([toQueue.plan.removes?.atMost, toQueue.plan.redelivered]).toEqual([60, 20]);
     expect(convert({ ...toMemory, retention: 'interest' }, {}, { consumers }).plan.removes?.atMost).toBe(80);
+    const queue = convert({ ...toMemory, retention: 'workqueue' }, { retention: 'workqueue' }, { consumers });
+    expect(noteOf(queue, 'failedAgain')?.amount).toBe(60);
     expect(convert(toMemory, {}, { consumers }).plan.removes).toBeUndefined();
   });
 

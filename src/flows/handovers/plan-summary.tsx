@@ -14,6 +14,7 @@ const maxNames = 12;
 
 /** These tell of something that can be lost, or that breaks an application. */
 const warnings: readonly NoteCode[] = [
+  'failedAgain',
   'becomesQueue',
   'inMemory',
   'policyChanges',

@@ -163,14 +163,15 @@ describe('a conversion', () => {
     (await takeOne('S', 'C')).term();
     await expect.poll(failures).toHaveLength(1);
 
+    await edit('S', { max_msgs: 1000 });
     expect(await run(conversion('S', { storage: 'memory' }, name))).toMatchObject({ state: 'done' });
     const expected = () =>
       assets()
         .filter(({ state }) => state !== 'new')
-        .map(({ stream, state }) => [stream, state]);
+        .map(({ stream, state, changes }) => [stream, state, changes.map(({ field }) => field)]);
     await expect.poll(expected).toEqual([
-      [keyOf(name), 'matching'],
-      [keyOf(name), 'matching'],
+      [keyOf(name), 'changed', ['max_msgs']],
+      [keyOf(name), 'matching', []],
     ]);
     // Until it is listed, the deletion of the old stream could still take the failed message with it.
     const activity = ann.watch('activity');

@@ -16,6 +16,7 @@ import { isBeforeSwitch, isOver } from '#domain/handovers/course.ts';
 import type { DestinationAccount, Handover, HandoverChoices, Leg } from '#domain/handovers/handover.ts';
 import { refusedPlan, type OrderedPlan } from '#domain/handovers/plan.ts';
 import { newRecord, type HandoverRecord } from '#domain/handovers/record.ts';
+import { settingsIn } from '#domain/handovers/settings.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
@@ -184,12 +185,14 @@ export class ServedHandovers implements EngineModule {
   }
 
   /** Gives the stream that has taken over what Conclave keeps about the converted one. It may be called twice. */
-  async #handOn({ legs, person, lastSeq }: HandoverRecord): Promise<void> {
+  async #handOn({ legs, person, lastSeq, old, wanted }: HandoverRecord): Promise<void> {
     const { modules } = this.context;
     const [from, to] = [legs[0]?.from.stream, legs.at(-1)?.to];
     if (from === undefined || to === undefined) return;
     const successor = to.cluster === null ? to.stream : null;
-    if (successor !== null) moveFailures(modules.get(ActivityModule).failures, from, successor, lastSeq);
+    const retentions = [settingsIn(old)['retention'], settingsIn(wanted)['retention']] as const;
+    if (successor !== null)
+      moveFailures(modules.get(ActivityModule).failures, { from, to: successor, lastSeq, retentions });
     const expected = modules.get(ExpectedModule).list;
     if (expected.status?.kind === 'none') return;
     await expected.change(

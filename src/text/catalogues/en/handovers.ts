@@ -193,6 +193,8 @@ export default {
       'Conclave can make the old origin a mirror only within one account, and only of a stream with Limits retention.',
   },
   notes: {
+    failedAgain:
+      'Messages that a consumer has given up are delivered again, even those that were sent again since. Delete any that must not come. There are at most {{amount}}.',
     becomesQueue:
       'As a work queue, the stream drops the messages up to each consumer’s ack floor, including those that the consumer gave up.',
     queueKeeps:
