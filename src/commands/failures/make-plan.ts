@@ -60,7 +60,9 @@ export async function makePlan(
     dueRemovals: tracked.filter(isDueForRemoval).length,
     needsConnection: [...accounts].filter((account) => deps.senders.own(account) === null),
   };
-  return ok({ ...plan, basis: basisOf(plan) });
+  // A range that is read again may be that of a new stream of the same name.
+  const replayedTo = items.findLast(({ message }) => !('id' in message))?.message.time;
+  return ok({ ...plan, basis: basisOf(plan, replayedTo) });
 }
 
 /** Each takes a subscription, and requests to all servers. */

@@ -6,9 +6,12 @@ import type { PublishRoute } from './routing.ts';
 
 type Promised = Pick<ResendPlan, 'messages' | 'publishing' | 'direct' | 'mayRepeat'>;
 
-/** Changes with whatever a person would want to confirm anew, but not with the stream's own traffic. */
-export function basisOf({ messages, publishing, direct, mayRepeat }: Promised): string {
-  return fingerprint(JSON.stringify([messages, mayRepeat, publishing, direct.filter(isOffered)]));
+/** Changes with whatever a person would want to confirm anew, but not with the stream's own traffic. `replayedTo`: the time of a replay's last message. */
+export function basisOf(
+  { messages, publishing, direct, mayRepeat }: Promised,
+  replayedTo: number | null = null,
+): string {
+  return fingerprint(JSON.stringify([replayedTo, messages, mayRepeat, publishing, direct.filter(isOffered)]));
 }
 
 /** Whether the plan has named everyone who would now get a message that is published on this route. */
