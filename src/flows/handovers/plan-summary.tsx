@@ -78,6 +78,7 @@ function itemsOf(
       { label: t('handovers:plan.stranded'), value: stranded.most === 0 ? t('handovers:loss.none') : open },
       ...(seenAt === null ? [] : [{ label: t('handovers:plan.seenAt'), value: formatMoment(seenAt) }]),
       { label: t('handovers:fields.subjects'), value: nameList(t, subjects, maxNames) },
+      { label: t('handovers:plan.pause'), value: t('handovers:plan.forgetsIds') },
       ...consumersOf(t, plan, seenAt !== null),
     ];
   }

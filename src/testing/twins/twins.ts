@@ -7,7 +7,7 @@ import { waitFor } from '#scripts/cluster/wait.ts';
 import { jsonText } from '#domain/config/schema/json-text.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import type { HandoverChoices } from '#domain/handovers/handover.ts';
-import { mirrorSettings, without } from '#domain/handovers/settings.ts';
+import { mirrorSettings, ownSettings, without } from '#domain/handovers/settings.ts';
 import { goApplication } from '#testing/go-application.ts';
 import { keysOf } from '#testing/plans/case.ts';
 import { planChoices } from '#testing/plans/handovers.ts';
@@ -115,10 +115,9 @@ export async function playTwins(world: PlanWorld, conclave: OpenConclave, scene:
     for (const command of [`end ${home}`, 'work']) await tell(command);
     const settingsOf = async (name: string) => {
       const { config } = (await world.insist(`STREAM.INFO.${name}`)) as { config: JsonObject };
-      return JSON.stringify(without(config, ['storage', 'compression', 'persist_mode', 'first_seq'])).replaceAll(
-        /T\d+[XY]/g,
-        '',
-      );
+      return JSON.stringify(
+        without(ownSettings(config), ['storage', 'compression', 'persist_mode', 'first_seq']),
+      ).replaceAll(/T\d+[XY]/g, '');
     };
     if (way !== 'failOver')
       expect(JSON.parse(await settingsOf(home))).toEqual(JSON.parse(await settingsOf(other.name)));
