@@ -68,8 +68,11 @@ const carriedBy = ({ record }: HandoverContext) =>
 export function reserveConsumers(context: HandoverContext): Promise<void> {
   const { to, record } = context;
   const stream = settingsIn(record.wanted);
-  return forEach(carriedBy(context), async ({ name, settings }) => {
-    if ((await to.consumer(name)) === null) await to.createConsumer(name, heldSettings(settingsIn(settings), stream));
+  return forEach(carriedBy(context), async ({ name, settings, floor }) => {
+    const held = heldSettings(settingsIn(settings), stream);
+    // Even at the right position, it would skip all but the last message of each subject.
+    const skips = held['deliver_policy'] === 'last_per_subject';
+    if ((await to.consumer(name)) === null) await to.createConsumer(name, skips ? startingAt(held, floor + 1) : held);
   });
 }
 

@@ -201,6 +201,19 @@ describe('a conversion', () => {
     expect(await only()).toBe(300);
   });
 
+  it('lets a consumer of the last of each subject skip nothing', async () => {
+    await createStream(cluster, { name: 'S', subjects: ['s.*'] });
+    for (const topic of 'ab') await publish(`s.${topic}`, ['old']);
+    const config = { durable_name: 'C', deliver_policy: 'last_per_subject', filter_subjects: ['s.a', 's.b'] };
+    await addConsumer('S', 'C', config);
+    for (const _ of 'ab') await (await takeOne('S', 'C')).ackAck();
+    for (const [at, topic] of ['b', 'a', 'a', 'a'].entries()) await publish(`s.${topic}`, [String(at + 1)]);
+    // Beside a short-lived consumer, the snapshot takes none along.
+    await addConsumer('S', 'SHORT', { name: 'SHORT', inactive_threshold: 60e9 });
+    expect(await (await startService()).run(conversion('S', { storage: 'memory' }))).toMatchObject({ state: 'done' });
+    expect(await received('S', 'C')).toEqual(numbers(1, 4));
+  });
+
   it('does not lose a message in place of one that is erased under a limit per subject', async () => {
     await createStream(cluster, { name: 'S', subjects: ['s.*'], max_msgs_per_subject: 3 });
     await publish('s.first', ['0']);

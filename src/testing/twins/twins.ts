@@ -111,7 +111,9 @@ export async function playTwins(world: PlanWorld, conclave: OpenConclave, scene:
     if (plan.permit.kind === 'refused') return plan.permit.reason;
     if (way === 'restore' ? copied['retention'] !== 'limits' : !('keepsIds' in plan)) await tell('forget');
     if (way !== 'restore') await tell('begin');
-    expect(JSON.stringify((await run()).outcome)).toContain('"kind":"verified"');
+    // A restore cannot tell a message whose TTL has ended in the backup from a missing one, and says so.
+    const mayHoldLess = way === 'restore' && copied['allow_msg_ttl'] === true;
+    expect(JSON.stringify((await run()).outcome)).toMatch(mayHoldLess ? /"verified"|"holdsLess"/ : /"verified"/);
     for (const command of [`end ${home}`, 'work']) await tell(command);
     const settingsOf = async (name: string) => {
       const { config } = (await world.insist(`STREAM.INFO.${name}`)) as { config: JsonObject };
