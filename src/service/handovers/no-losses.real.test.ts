@@ -206,7 +206,7 @@ describe('a conversion', () => {
     for (const topic of 'ab') await publish(`s.${topic}`, ['old']);
     const config = { durable_name: 'C', deliver_policy: 'last_per_subject', filter_subjects: ['s.a', 's.b'] };
     await addConsumer('S', 'C', config);
-    for (const _ of 'ab') await (await takeOne('S', 'C')).ackAck();
+    for (let left = 2; left > 0; left -= 1) await (await takeOne('S', 'C')).ackAck();
     for (const [at, topic] of ['b', 'a', 'a', 'a'].entries()) await publish(`s.${topic}`, [String(at + 1)]);
     // Beside a short-lived consumer, the snapshot takes none along.
     await addConsumer('S', 'SHORT', { name: 'SHORT', inactive_threshold: 60e9 });
