@@ -33,6 +33,9 @@ interface Jsz {
   }[];
 }
 
+/** Before 2.15, the move of an R1 stream has its outcome only 65 s after its copy (ms). */
+const outcomeWithin = 100_000;
+
 type Streams = readonly StreamModel[];
 
 /**
@@ -112,20 +115,23 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     ready: (streams: Streams) => boolean,
     before: () => Promise<void> = () => Promise.resolve(),
   ) {
-    const page = startTestPage({
-      commands,
-      connectTransport: async (...args) => {
-        const dialled = await connectTransport(...args);
-        if (!dialled.ok) return dialled;
-        const transport = dialled.value;
-        const change = transport.sendChange.bind(transport);
-        transport.sendChange = async (...sent) => {
-          await before();
-          return change(...sent);
-        };
-        return dialled;
+    const page = startTestPage(
+      {
+        commands,
+        connectTransport: async (...args) => {
+          const dialled = await connectTransport(...args);
+          if (!dialled.ok) return dialled;
+          const transport = dialled.value;
+          const change = transport.sendChange.bind(transport);
+          transport.sendChange = async (...sent) => {
+            await before();
+            return change(...sent);
+          };
+          return dialled;
+        },
       },
-    });
+      outcomeWithin,
+    );
     pages.push(page);
     const { user, password } = cluster().logins.admin;
     const leader = await cluster().waitForMetaLeader();
