@@ -16,7 +16,6 @@ import type { StartFailure } from './failure.ts';
 import { printHeaders } from './headers-command.ts';
 import { serviceLog } from './log/service-log.ts';
 import { runMaintenanceCommand } from './maintenance/maintenance-command.ts';
-import { keepHeapSmall } from './memory.ts';
 import { openAddress, openCommand, stateFolderOf } from './open-address.ts';
 import { readSetup } from './read-setup.ts';
 import { runReportCommand } from './report/report-command.ts';
@@ -94,7 +93,6 @@ async function runTask(
 }
 
 async function serve(line: CommandLine, log: Terminal): Promise<Result<string, StartFailure>> {
-  keepHeapSmall();
   ignoreReloadSignals(log.warn);
   const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
   const program = { build: __BUILD__, pagesFolder, script: new URL(import.meta.url) };

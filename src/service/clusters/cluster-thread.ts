@@ -4,7 +4,6 @@ import { systemClock } from '#engine/system-clock.ts';
 import { invariant } from '#lib/invariant.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { ContentTotal } from '#service/guard/content-ledger.ts';
-import { keepHeapSmall } from '#service/memory.ts';
 import { StateDisk } from '#service/state/state-disk.ts';
 import type { Terminal } from '#service/terminal.ts';
 import { readWebhookSetup } from '#service/webhook/setup.ts';
@@ -27,7 +26,6 @@ export interface ThreadSetup extends Pick<ClusterSetup, 'id' | 'label' | 'settin
 /** All that such a thread does. If it cannot open its cluster, it ends with the error. */
 export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
   const { label, build, contentTotal, stateFolder: path } = setup;
-  keepHeapSmall();
   serveCalls(port, async (service) => {
     const terminal: Terminal = {
       say: (text, facts) => void service.say(text, facts),
