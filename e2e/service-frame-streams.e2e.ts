@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
 import { connectAs } from '#scripts/demo/client.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
@@ -45,7 +46,7 @@ test('a tenant searches a subject up to a time, and saves every byte', async ({ 
     ...[Buffer.from('\xff\0needle\xc3', 'latin1'), Buffer.from('needle'.padStart(1_000_000, 'x')), Buffer.alloc(0)],
     ...Array.from({ length: 2000 }, (_, at) => Buffer.from(String(at))),
   ];
-  for (const body of bodies) await app.jetstream().publish('log.wanted', body);
+  for (const body of bodies) await app.jetstream().publish('log.wanted', body, retryingPublishOptions);
   await app.close();
   const { frame } = await openAsTenant(page, '/streams/APP/LOG/messages?find=on', 'messages');
   await frame.getByLabel('To (default: newest)').fill(new Date().toISOString(), patient);

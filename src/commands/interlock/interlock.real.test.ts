@@ -5,6 +5,7 @@ import { entryOf } from '#domain/buckets/object-entry.ts';
 import { ended, follow } from '#testing/engine/client-page.ts';
 import { appStream, publicationTo, writingWorld } from '#testing/engine/writing-world.ts';
 import { valueOf } from '#testing/nats-home.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
 import { createCommands } from '#commands/create-commands.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -14,7 +15,8 @@ describeLines('2.10')('between a plan and its confirmation, on nats-server %s', 
   const world = writingWorld(line, createCommands);
 
   async function write(subject: string, count: number) {
-    for (let n = 0; n < count; n += 1) await world.outside().jetstream().publish(subject, bytes('x'));
+    for (let n = 0; n < count; n += 1)
+      await world.outside().jetstream().publish(subject, bytes('x'), retryingPublishOptions);
   }
 
   /** Plans on a stream with ten messages on each of `a` and `b`. The returned function confirms. */

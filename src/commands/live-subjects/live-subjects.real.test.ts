@@ -12,6 +12,7 @@ import { traceTree } from '#domain/live-subjects/trace-tree.ts';
 import type { SubjectWatchReport } from '#domain/live-subjects/watch.ts';
 import { clientPage, ended, follow, type ClientPage } from '#testing/engine/client-page.ts';
 import { startTestPage } from '#testing/engine/test-page.ts';
+import { retryingPublishOptions } from '#testing/new-stream.ts';
 import { createCommands } from '#commands/create-commands.ts';
 
 const account = accountId('APP');
@@ -135,7 +136,7 @@ describeLines('2.10')('live subjects on nats-server %s', (line) => {
     outside.publish('$JS.API.CONSUMER.MSG.NEXT.WORK.worker', '{"batch":50}', { reply: pull.getSubject() });
     await expect.poll(async () => (await manager.consumers.info('WORK', 'worker')).num_waiting).toBe(1);
     pull.unsubscribe();
-    for (let sent = 0; sent < 50; sent += 1) await outside.jetstream().publish('work');
+    for (let sent = 0; sent < 50; sent += 1) await outside.jetstream().publish('work', '', retryingPublishOptions);
 
     const next = await outside.jetstream().consumers.get('WORK', 'worker');
     expect((await next.next({ expires: 5000 }))?.seq).toBe(1);
