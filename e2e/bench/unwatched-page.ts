@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { on, once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
@@ -8,6 +8,10 @@ import { WebSocket } from 'ws';
 import { waitFor } from '#scripts/cluster/wait.ts';
 
 export interface UnwatchedPage {
+  /** The folder of what it saves. */
+  readonly downloads: string;
+  /** Attaches Playwright for the time of a function. */
+  watch(use: (page: Page) => Promise<unknown>): Promise<void>;
   /** Runs a function in the page. It can use nothing from around it. */
   run<Args extends readonly string[], Value>(act: (...args: Args) => Promise<Value>, ...args: Args): Promise<Value>;
   close(): Promise<void>;
@@ -20,10 +24,10 @@ interface DevToolsMessage {
 }
 
 /**
- * A page from which Playwright detaches once it has prepared it. While attached, it has the browser send it a copy of
- * every WebSocket frame, which takes several times as long as Conclave needs for the frame.
+ * A page to which Playwright is attached only on request. While attached, it has the browser send it a copy of every
+ * WebSocket frame, which takes several times as long as Conclave needs for the frame.
  */
-export async function openUnwatched(prepare: (page: Page) => Promise<void>): Promise<UnwatchedPage> {
+export async function openUnwatched(prepare: (page: Page) => Promise<unknown>): Promise<UnwatchedPage> {
   const profile = mkdtempSync(join(tmpdir(), 'conclave-browser-'));
   const args = ['--headless', '--remote-debugging-port=0', `--user-data-dir=${profile}`, '--window-size=1440,900'];
   const quiet = ['--disable-background-networking', '--disable-component-update', '--no-first-run'];
@@ -31,8 +35,11 @@ export async function openUnwatched(prepare: (page: Page) => Promise<void>): Pro
   const program = process.env['CHROMIUM_PATH'] ?? chromium.executablePath();
   const child = spawn(program, [...args, ...quiet, ...asRoot, 'about:blank'], { stdio: 'ignore', detached: true });
   const exited = once(child, 'exit');
+  const kill = () => child.pid !== undefined && process.kill(-child.pid, 'SIGKILL');
+  process.once('exit', kill);
   const close = async () => {
-    if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+    process.off('exit', kill);
+    kill();
     await exited;
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
   };
@@ -42,8 +49,19 @@ export async function openUnwatched(prepare: (page: Page) => Promise<void>): Pro
     await once(socket, 'open');
     // The end of the browser resets the connection.
     socket.on('error', () => undefined);
+    const downloads = join(profile, 'downloads');
+    mkdirSync(downloads);
     return {
-      run: (act, ...values) => evaluate(socket, `(${String(act)})(...${JSON.stringify(values)})`),
+      downloads,
+      watch: async (use) => {
+        await attached(host, use);
+        // Playwright has reset this.
+        await send(socket, 'Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: downloads });
+      },
+      run: (act, ...values) => {
+        const expression = `(${String(act)})(...${JSON.stringify(values)})`;
+        return send(socket, 'Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
+      },
       close,
     };
   } catch (error) {
@@ -58,8 +76,8 @@ async function hostOf(portFile: string): Promise<string> {
 }
 
 /** Lets Playwright use the browser's only page. Resolves with that page's id. */
-async function attached(host: string, use: (page: Page) => Promise<void>): Promise<string> {
-  const browser = await chromium.connectOverCDP(`http://${host}`);
+async function attached(host: string, use: (page: Page) => Promise<unknown>): Promise<string> {
+  const browser = await chromium.connectOverCDP(`http://${host}`, { isLocal: true });
   try {
     const context = browser.contexts()[0]!;
     const page = context.pages()[0] ?? (await context.waitForEvent('page'));
@@ -73,11 +91,10 @@ async function attached(host: string, use: (page: Page) => Promise<void>): Promi
 
 let lastId = 0;
 
-async function evaluate<Value>(socket: WebSocket, expression: string): Promise<Value> {
+async function send<Value>(socket: WebSocket, method: string, params: object): Promise<Value> {
   const id = (lastId += 1);
   const messages = on(socket, 'message', { close: ['close'] });
-  const params = { expression, awaitPromise: true, returnByValue: true };
-  socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params }));
+  socket.send(JSON.stringify({ id, method, params }));
   for await (const [data] of messages) {
     const reply = JSON.parse(String(data)) as DevToolsMessage;
     if (reply.id !== id) continue;

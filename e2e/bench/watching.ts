@@ -7,6 +7,7 @@ import { demoBuild } from '#scripts/setup/build.ts';
 import { goTo, waitForOverview } from '#e2e/support/console.ts';
 import { clientUrl } from '#e2e/support/service.ts';
 import type { Cluster } from '#e2e/support/world.ts';
+import { peakMiB } from './peak-memory.ts';
 
 let started = 0;
 
@@ -26,7 +27,7 @@ export class Watching {
   }
 
   get peakMiB(): number {
-    return Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${this.service.pid}/status`, 'utf8'))?.[1]) / 1024;
+    return peakMiB(this.service.pid);
   }
 
   /** Opens a page once all consumers are read. */

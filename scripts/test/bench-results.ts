@@ -29,14 +29,16 @@ export const reportRatio = (name: string, ratios: readonly number[], limit?: num
 
 function add(name: string, unit: Unit, values: readonly number[], limit?: number): BenchResult {
   if (values.length === 0 || !values.every(Number.isFinite)) throw new Error(`"${name}" was not measured.`);
-  const sorted = values.toSorted((a, b) => a - b);
-  const percentile = (share: number) => sorted[Math.ceil(share * sorted.length) - 1] ?? NaN;
-  const figures = { median: percentile(0.5), p95: percentile(0.95), p99: percentile(0.99), max: percentile(1) };
+  const at = (share: number) => percentile(values, share);
+  const figures = { median: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
   const result = { name, unit, n: values.length, ...figures, limit, at: Date.now() };
   mkdirSync(dirname(file), { recursive: true });
   appendFileSync(file, `${JSON.stringify(result)}\n`);
   return result;
 }
+
+export const percentile = (values: readonly number[], share: number): number =>
+  values.toSorted((a, b) => a - b)[Math.ceil(share * values.length) - 1] ?? NaN;
 
 /** @returns the latest result of each name */
 export function latestResults(): BenchResult[] {
