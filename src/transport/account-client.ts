@@ -4,6 +4,7 @@ import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { ServerLink } from './link.ts';
 import { onAbort } from './listeners.ts';
+import { rawMessage, type RawMessage } from './message-reader.ts';
 import { MsgHdrsImpl } from './nats-library.ts';
 import { openReplyInbox } from './shared-inbox.ts';
 import { subject as build, tokens, type Subject } from './subject.ts';
@@ -29,6 +30,8 @@ export interface PullRequest {
   readonly expiresMs: DurationMs;
   /** For a consumer with priority groups: the group, and the id of the pinned client. */
   readonly group?: { readonly group: string; readonly id?: string };
+  /** Gets the messages undecoded, in place of the result. */
+  readonly take?: (message: RawMessage) => void;
 }
 
 export interface PulledMessage {
@@ -54,6 +57,8 @@ export type PullEnd =
 
 export interface Pulled {
   readonly messages: readonly PulledMessage[];
+  /** As a server counts them against `maxBytes`. */
+  readonly bytes: number;
   readonly end: PullEnd;
 }
 
@@ -153,12 +158,17 @@ export function pull(
   const { batch, expiresMs, group } = request;
   return once<Result<Pulled, TransportError>>((resolve) => {
     const messages: PulledMessage[] = [];
-    const end = (how: PullEnd) => resolve(ok({ messages, end: how }));
+    let [count, bytes] = [0, 0];
+    const end = (how: PullEnd) => resolve(ok({ messages, bytes, end: how }));
     const take = (message: Msg) => {
-      const status = statusOf(message);
+      const raw = rawMessage(message);
+      const status = raw.reply.length > 0 ? null : statusOf(message);
       if (status === null) {
-        messages.push(readMessage(message));
-        if (messages.length === batch) end({ kind: 'complete' });
+        if (request.take) request.take(raw);
+        else messages.push(readMessage(message));
+        count += 1;
+        bytes += raw.subject.length + raw.reply.length + raw.headerBlock.length + raw.body.length;
+        if (count === batch || bytes === request.maxBytes) end({ kind: 'complete' });
       } else if (status.code === 503) end({ kind: 'noResponders' });
       // 100 is a heartbeat.
       // https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L5506

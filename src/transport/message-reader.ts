@@ -4,7 +4,7 @@ import type { LinkMessage } from './link.ts';
 /** What nats.ws 1.30.3 has of a message before it decodes any of it. These fields are not public. */
 interface Undecoded {
   /** `hdr`: the size of the headers, or -1. */
-  readonly _msg: { readonly subject: Uint8Array; readonly hdr: number };
+  readonly _msg: { readonly subject: Uint8Array; readonly reply?: Uint8Array; readonly hdr: number };
   /** The headers and the payload. */
   readonly _rdata: Uint8Array;
 }
@@ -26,6 +26,19 @@ export function messageReader(): (message: Msg) => LinkMessage {
     const noResponders = line.hdr === whole.length && noRespondersStatus.every((byte, at) => whole[at] === byte);
     return { subject, payload: whole.subarray(line.hdr), headerBlock: whole.subarray(0, line.hdr), noResponders };
   };
+}
+
+export type RawMessage = Readonly<Record<'subject' | 'reply' | 'headerBlock' | 'body', Uint8Array>>;
+
+const none = new Uint8Array();
+
+/** The parts of a message as they were received. */
+export function rawMessage(message: Msg): RawMessage {
+  if (!isUndecoded(message)) throw new Error('nats.ws has changed');
+  const { _msg: line, _rdata: whole } = message;
+  const { subject, reply = none, hdr } = line;
+  if (hdr <= 0) return { subject, reply, headerBlock: none, body: whole };
+  return { subject, reply, headerBlock: whole.subarray(0, hdr), body: whole.subarray(hdr) };
 }
 
 function isUndecoded(message: Msg): message is Msg & Undecoded {

@@ -47,7 +47,7 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     await finish(client, { kind: 'download', args: object });
     await value('objectDelete', { ...object, revision: null });
     await finish(client, { kind: 'backup', args: { stream, consumers: false, check: false } });
-    await value('messageLines', { stream, from: 2, to: 2, filter: '', maxMessages: 9, only: null });
+    await value('messageLines', { stream, from: 2, to: 2, filter: '', only: null });
     await value('message', { stream, at: { kind: 'sequence', seq: 1 } });
     const cluster = page.watch('cluster');
     const [known] = await cluster.until(([row]) => row?.store != null && row.problems !== null, 'the cluster’s store');

@@ -6,16 +6,14 @@ import { maxClockSkew } from '#domain/failures/follow-model.ts';
 import type { FailureLedger } from '#domain/failures/ledger.ts';
 import type { TrackedMessage } from '#domain/failures/tracked-message.ts';
 import { sequencesBefore } from '#domain/messages/reading/message-search.ts';
-import type { StreamFacts } from '#domain/messages/reading/messages.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
-import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { streamToReadReply, type StreamToRead } from '#wire/ops/stream-content.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { rangeScanner } from '#commands/messages/range-scanner.ts';
+import { RangeReader } from '#commands/messages/range-reader.ts';
 import { mayCloseLink } from '#commands/messages/request-message.ts';
-import { leaderReadMessages } from '#commands/messages/scan-forward.ts';
 import { sequenceAt } from '#commands/messages/sequence-at.ts';
-import { streamFacts } from '#commands/messages/stream-facts.ts';
+import { streamClient } from '#commands/stream-client.ts';
 import { readingTime } from './content-index.ts';
 import { noteCopies, type StoredCopy } from './note-copies.ts';
 
@@ -57,7 +55,7 @@ export class CopySearch {
   async advance(deps: PipelineDeps): Queried<null> {
     const { stream, ledger } = this;
     if (await mayCloseLink(deps, stream)) return ok(null);
-    const facts = await streamFacts(deps, streamPlace(stream));
+    const facts = await streamClient(deps, streamPlace(stream)).info(streamToReadReply);
     if (!facts.ok) return facts;
     const to = facts.value.lastSeq;
     if (this.#range === null || deps.clock.now() - this.#readAt > maxPause) {
@@ -71,22 +69,19 @@ export class CopySearch {
     const { name } = streamPlace(stream);
     const copies: StoredCopy[] = [];
     let next = this.#next;
-    const take = (message: StoredMessage) => {
-      const of = originalsOf(message, name);
-      if (of.length > 0)
-        copies.push({ of, sequence: message.seq, subject: message.subject, at: localMs(message.time + shift) });
-      next = add(message.seq, 1);
-      return true;
-    };
-    // A person is waiting, and a busy leader takes about as long for many requests as for a few.
-    const scan = rangeScanner(deps, { stream, from: next, to, filter: '' }, deps.signal, leaderReadMessages);
+    const reader = new RangeReader(deps, { stream, from: next, to, filter: '' }, facts.value, 'withoutConsumer');
     const until = deps.clock.now() + readingTime;
-    while (compare(next, to) <= 0 && deps.clock.now() <= until) {
-      const read = await scan(next, Infinity, facts.value, take);
+    while (compare(next, to) <= 0 && deps.clock.now() <= until && !deps.signal.aborted) {
+      const read = await reader.read(next);
       if (!read.ok) return read;
-      for (const message of read.value.messages) take(message);
-      if (!read.value.more) next = add(to, 1);
+      for (const message of read.value.messages) {
+        const of = originalsOf(message, name);
+        if (of.length > 0)
+          copies.push({ of, sequence: message.seq, subject: message.subject, at: localMs(message.time + shift) });
+      }
+      next = read.value.next;
     }
+    void reader.close();
     const noted = await noteCopies(deps, ledger, stream, copies);
     if (!noted.ok) return noted;
     for (const failure of noted.value) this.found.add(failure);
@@ -95,7 +90,7 @@ export class CopySearch {
     return ok(null);
   }
 
-  async #start(deps: PipelineDeps, { allowDirect, messages, bytes, lastSeq }: StreamFacts): Queried<Count> {
+  async #start(deps: PipelineDeps, { allowDirect, messages, bytes, lastSeq }: StreamToRead): Queried<Count> {
     const { stream, failures } = this;
     const earliest = failures.reduce((first, { time }) => Math.min(first, time ?? 0), Infinity);
     const since = await sequenceAt(deps, { stream, time: serverMs(Math.max(earliest - maxClockSkew, 0)) }, deps.signal);

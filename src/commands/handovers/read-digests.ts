@@ -1,13 +1,12 @@
 import { streamKey, type ServerName, type StreamAddress } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import type { HeaderLines } from '#domain/publishing/publish.ts';
 import { err, ok } from '#lib/result.ts';
-import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import { fewMessages } from '#commands/messages/leader-consumer.ts';
 import { mayCloseLink } from '#commands/messages/request-message.ts';
 import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
-import { consumerReader } from '#commands/verification/consumer-reader.ts';
-import { digestOfDelivered } from '#commands/verification/digest.ts';
+import { consumerReader } from '#commands/verification/replica-reader.ts';
+import { digested } from '#commands/verification/digest.ts';
 import { hindranceOf, type ComparedRange, type DigestedMessage, type Tried } from '#commands/verification/reader.ts';
 
 export interface DigestRequest extends ComparedRange {
@@ -20,9 +19,6 @@ export interface DigestRequest extends ComparedRange {
   } | null;
 }
 
-/** Up to so many sequences are read from the leader sooner than a consumer is created. */
-const fewSequences = 200;
-
 /** The most digests that one request returns. It bounds the memory of a comparison. */
 export const digestWindow = 50_000;
 
@@ -33,7 +29,7 @@ export async function readDigests(deps: PipelineDeps, request: DigestRequest): T
   const all: DigestedMessage[] = [];
   const take = (batch: readonly DigestedMessage[]) =>
     all.push(...batch.slice(0, digestWindow - all.length)) < digestWindow;
-  const isFew = consumer?.isOfLeader === true && to - request.from < fewSequences;
+  const isFew = consumer?.isOfLeader === true && to - request.from < fewMessages;
   const asksLeader = isFew && !(await mayCloseLink(deps, streamKey(place.domain, place.account, place.name)));
   if (consumer !== null && !asksLeader) {
     const read = consumerReader({ deps, place, signal }, consumer.maxInactivity);
@@ -52,18 +48,4 @@ export async function readDigests(deps: PipelineDeps, request: DigestRequest): T
     if (!scan.ok) return err(hindranceOf(scan.error));
     if (!take(scan.value.messages.map(digested)) || !scan.value.more) return ok(all);
   }
-}
-
-export function digested({ seq, time, subject, headers, body }: StoredMessage): DigestedMessage {
-  const digest = digestAsDelivered(subject, headers.kind === 'read' ? headers.fields : [], body);
-  return { seq: Number(seq), time, bytes: body.length, digest };
-}
-
-/** The digest that a consumer's reader gives the same message. The client library groups the values of a header. */
-export function digestAsDelivered(subject: string, headers: HeaderLines, body: Uint8Array): number {
-  const names = [...new Set(headers.map(([name]) => name))];
-  const grouped = names.flatMap((name) =>
-    headers.filter(([one]) => one === name).map(([, value]) => [name, value.trim()] as const),
-  );
-  return digestOfDelivered(subject, grouped, body);
 }

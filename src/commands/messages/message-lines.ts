@@ -1,15 +1,15 @@
 import { JsonWriter } from '#domain/messages/reading/json-writer.ts';
 import { writeMessageLine } from '#domain/messages/reading/message-lines.ts';
 import { maxStepBytes, type LinesStep, type LinesStepArgs } from '#domain/messages/reading/message-search.ts';
-import { compare, type Count } from '#domain/base/count.ts';
+import { add, compare, type Count } from '#domain/base/count.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
-import { err, ok } from '#lib/result.ts';
+import { ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import type { ContentAsker } from '#commands/account/content-access.ts';
 import { getMessage } from './message.ts';
-import { rangeScanner, type RangeScanner } from './range-scanner.ts';
+import type { BatchReader } from './range-reader.ts';
 import { readRange } from './read-range.ts';
 
 /** One step of saving messages as JSON lines. */
@@ -24,25 +24,19 @@ export async function messageLines(
     writeMessageLine(lines, message);
     return lines.byteLength < maxStepBytes;
   };
-  const scan = args.only === null ? rangeScanner(deps, args, signal) : scannerOf(args.only, deps, args, signal);
-  const step = await readRange(deps, args, { asker, scan, take });
+  const only = args.only === null ? undefined : readerOf(args.only, deps, args);
+  const step = await readRange(deps, args, { asker, signal, only, take });
   return step.ok ? ok({ ...step.value, lines: lines.pieces() }) : step;
 }
 
 /** Asks the leader for these sequences, one at a time. */
-function scannerOf(
-  sequences: readonly Count[],
-  deps: PipelineDeps,
-  { stream, to }: LinesStepArgs,
-  signal: AbortSignal,
-): RangeScanner {
-  return async (from) => {
-    for (const seq of sequences.filter((one) => compare(one, from) >= 0 && compare(one, to) <= 0)) {
-      if (signal.aborted) return err({ kind: 'aborted' });
-      const found = await getMessage(deps, streamPlace(stream), { seq });
-      if (!found.ok) return found;
-      if (found.value !== null) return ok({ messages: [found.value], more: true });
-    }
-    return ok({ messages: [], more: false });
+function readerOf(sequences: readonly Count[], deps: PipelineDeps, { stream, to }: LinesStepArgs): BatchReader {
+  return {
+    async read(from) {
+      const seq = sequences.find((one) => compare(one, from) >= 0 && compare(one, to) <= 0);
+      const found = seq === undefined ? ok(null) : await getMessage(deps, streamPlace(stream), { seq });
+      return found.ok ? ok({ messages: found.value === null ? [] : [found.value], next: add(seq ?? to, 1) }) : found;
+    },
+    close: () => Promise.resolve(),
   };
 }

@@ -95,7 +95,7 @@ function serve({ held, last, direct, lost }: World) {
   const deps = {
     clock: { now: () => localMs(0) },
     apiPrefix: () => ['$JS', 'API'],
-    senders: { ask, gather },
+    senders: { ask, gather, reaching: () => ({ link: { maxPayload: 2 ** 20 } }) },
   } as unknown as PipelineDeps;
   return { deps, asked };
 }
@@ -191,7 +191,7 @@ describe.each([
     held.filter(({ subject }) => filter === '' || subject === filter).map(({ seq }) => seq);
 
   it.each(['', 'a.2'])('hides none from a saved range with the filter "%s"', async (filter) => {
-    const range = { stream, from: 1, to: 300, filter, maxMessages: 1000, only: null };
+    const range = { stream, from: 1, to: 300, filter, only: null };
     const step = await messageLines(deps, range, never, { service: null });
     expect(step).toMatchObject({ value: { next: 301, messages: matching(filter).length } });
   });
@@ -205,7 +205,7 @@ describe.each([
 it('asks the leader once for each gap of an intact replica', async () => {
   const held = dense(300).filter(({ seq }) => seq !== 50 && seq !== 51 && seq !== 200);
   const { deps, asked } = serve({ held, last: 300, direct: 'batch', lost: [] });
-  const range = { stream, from: 1, to: 300, filter: '', maxMessages: 1000, only: null };
+  const range = { stream, from: 1, to: 300, filter: '', only: null };
   expect(await messageLines(deps, range, never, { service: null })).toMatchObject({ value: { messages: 297 } });
   expect(asked).toMatchObject({ batch: 1, get: 2 });
 });

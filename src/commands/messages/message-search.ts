@@ -12,7 +12,6 @@ import type { ContentAsker } from '#commands/account/content-access.ts';
 import { decompressBody } from './decompress-body.ts';
 import { encodingOf } from './message.ts';
 import { listItemOf } from './message-page.ts';
-import { rangeScanner } from './range-scanner.ts';
 import { readRange } from './read-range.ts';
 
 type TextFinder = (text: string) => Excerpt | null;
@@ -41,7 +40,7 @@ export async function messageSearch(
     return decompressBody(message.body, encoding).then((opened) => search(message, opened));
   };
 
-  const step = await readRange(deps, args, { asker, scan: rangeScanner(deps, args, signal), take });
+  const step = await readRange(deps, args, { asker, signal, take });
   return step.ok ? ok({ ...step.value, ...found }) : step;
 }
 
@@ -57,7 +56,7 @@ function textLooker(find: TextFinder) {
     const text = lenientText(body);
     const match = find(text) ?? findInHeaders(find, headers);
     if (match !== null) return match;
-    const start = text.slice(0, 4096);
+    const start = text.slice(0, 256);
     return isReadable(start) && !start.includes('\ufffd') ? false : null;
   };
 }

@@ -1,96 +1,99 @@
 import {
-  maxStepBytes,
   notStarted,
   sequencesBefore,
+  type RangeArgs,
   type RangeStep,
-  type StepArgs,
 } from '#domain/messages/reading/message-search.ts';
-import type { StreamFacts } from '#domain/messages/reading/messages.ts';
+import { restAfter, type Probe } from '#domain/messages/reading/read-pace.ts';
 import { add, compare, type Count } from '#domain/base/count.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import { isSubject } from '#domain/base/subjects.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { streamToReadReply, type StreamToRead } from '#wire/ops/stream-content.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { leaseFor, type ContentAsker } from '#commands/account/content-access.ts';
-import type { RangeScanner } from './range-scanner.ts';
-import { streamFacts } from './stream-facts.ts';
+import { streamClient } from '#commands/stream-client.ts';
+import { keepReader, takeReader } from './kept-readers.ts';
+import { RangeReader, type BatchReader } from './range-reader.ts';
 
-/** A step starts no further read after this time, and decompresses no further message after twice as long (ms). */
-const stepMs = 250;
+/** A step starts no further batch after this time, and decompresses no further message after twice as long (ms). */
+const stepMs = 400;
+/** About how long a replica stores nothing while it collects a batch of direct gets (ms). */
+const directHoldUpMs = 5;
 
-export interface StepReader {
+export interface StepWork {
   readonly asker: ContentAsker;
-  readonly scan: RangeScanner;
+  readonly signal: AbortSignal;
+  /** In place of the whole range. It must hold nothing between two steps. */
+  readonly only?: BatchReader | undefined;
   /** Returns false to end the step after this message. A promise only where it must: one costs as much as a message. */
   readonly take: (message: StoredMessage) => boolean | Promise<boolean>;
 }
 
-/** Reads the start of a range, within a step's limits of time, messages and bytes. */
-export async function readRange(deps: PipelineDeps, range: StepArgs, reader: StepReader): Queried<RangeStep> {
+/** Reads the start of a range, for as long as a step lasts. */
+export async function readRange(deps: PipelineDeps, range: RangeArgs, work: StepWork): Queried<RangeStep> {
   if (range.filter !== '' && !isSubject(range.filter)) return err({ kind: 'unsendable' });
-  const place = streamPlace(range.stream);
-  const askedAt = deps.clock.now();
-  const before = await streamFacts(deps, place);
+  const before = await probe(deps, range);
   if (!before.ok) return before;
-  const startedAt = deps.clock.now();
-  const load = { responseMs: startedAt - askedAt, lastSeq: before.value.lastSeq, readingMs: 0, roundTrips: 0 };
-  const replaced = ok({ ...notStarted(range), load, isReplaced: true });
+  const replaced = ok({ ...notStarted(range), restMs: 0, isReplaced: true });
   if (compare(before.value.lastSeq, range.to) < 0) return replaced;
-  const taken = await takeMessages(deps, range, reader, before.value);
+  const reader = work.only ?? takeReader(deps, range) ?? new RangeReader(deps, range, before.value);
+  const taken = await takeMessages(deps, range, reader, work, before.value);
+  const goesOn = taken.ok && compare(taken.value.next, range.to) <= 0 && work.only === undefined;
+  if (goesOn) keepReader(deps, { ...range, from: taken.value.next }, reader);
+  else await reader.close();
   if (!taken.ok) return taken;
-  const { next, sequences, bytes, usedReplicas, roundTrips } = taken.value;
-  const readingMs = deps.clock.now() - startedAt;
+  const { sequences, ...progress } = taken.value;
+  const { next } = progress;
   // Only the stream's first sequence after the read tells whether a gap is due to expiry.
-  const after = sequences.length === sequencesBefore(next, range.from) ? before : await streamFacts(deps, place);
+  const after = sequences.length === sequencesBefore(next, range.from) ? before : await probe(deps, range);
   if (!after.ok) return after;
   const { firstSeq, lastSeq } = after.value;
   if (compare(lastSeq, range.to) < 0) return replaced;
   const passed = sequencesBefore(compare(firstSeq, next) < 0 ? firstSeq : next, range.from);
   const expired = passed - sequences.filter((seq) => compare(seq, firstSeq) < 0).length;
-  const progress = { next, messages: sequences.length, bytes, expired, usedReplicas };
-  return ok({ ...progress, load: { ...load, readingMs, roundTrips }, isReplaced: false });
+  return ok({ ...progress, messages: sequences.length, expired, isReplaced: false });
 }
 
-async function takeMessages(deps: PipelineDeps, range: StepArgs, reader: StepReader, state: StreamFacts) {
-  const { clock } = deps;
-  const { from, to, maxMessages } = range;
-  const { asker, scan } = reader;
-  const startedAt = clock.now();
-  const taken = { next: from, sequences: new Array<Count>(), bytes: 0, usedReplicas: false, roundTrips: 0 };
-
-  /** `slow`: a message that takes time, such as a compressed one. Those after it wait until their batch has arrived. */
-  const step: { isOver: boolean; slow: Promise<void> | null } = { isOver: false, slow: null };
-  const count = ({ seq, body }: StoredMessage, goesOn: boolean) => {
-    taken.sequences.push(seq);
-    taken.next = add(seq, 1);
-    taken.bytes += body.length;
-    step.isOver = !goesOn || taken.bytes >= maxStepBytes || taken.sequences.length >= maxMessages;
-  };
-  const offer = (message: StoredMessage) => {
-    if (step.isOver || step.slow !== null) return step.isOver;
-    const answer = reader.take(message);
-    if (typeof answer === 'boolean') count(message, answer);
-    else step.slow = answer.then((goesOn) => count(message, goesOn && clock.now() - startedAt < 2 * stepMs));
-    return true;
-  };
-  const settle = async () => {
-    await step.slow;
-    step.slow = null;
-  };
-
-  do {
-    const read = await scan(taken.next, maxMessages - taken.sequences.length, state, offer);
-    await settle();
+async function takeMessages(deps: PipelineDeps, range: RangeArgs, reader: BatchReader, work: StepWork, idle: Probe) {
+  const { asker, signal, take } = work;
+  const taken = { next: range.from, sequences: new Array<Count>(), bytes: 0, usedReplicas: false, restMs: 0 };
+  const elapsed = () => performance.now() - idle.answeredAt;
+  const probes: Probe[] = [];
+  let probeAfter = 0;
+  let goesOn = true;
+  while (goesOn && compare(taken.next, range.to) <= 0) {
+    if (signal.aborted) return err({ kind: 'aborted' } as const);
+    const read = await reader.read(taken.next);
     if (!read.ok) return read;
-    const { messages, more, isFromReplica = false, roundTrips = 1 } = read.value;
-    taken.usedReplicas ||= isFromReplica;
-    taken.roundTrips += roundTrips;
+    const { messages, next, isFromReplica = false } = read.value;
+    // The servers are at work on the next batch now.
+    if (elapsed() >= probeAfter && compare(next, range.to) <= 0) {
+      probeAfter = 1.5 * elapsed();
+      void probe(deps, range).then((answer) => answer.ok && probes.push(answer.value));
+    }
     await (asker.service?.tenant === undefined ? null : leaseFor(deps, asker, range).turn());
-    for (const message of messages) if (offer(message) && step.slow !== null) await settle();
-    const isAllTaken = compare(taken.next, messages.at(-1)?.seq ?? 0) > 0;
-    if (!more && isAllTaken) taken.next = add(to, 1);
-  } while (!step.isOver && compare(taken.next, to) <= 0 && clock.now() - startedAt < stepMs);
+    let left = messages.length;
+    for (const message of messages) {
+      const answer = take(message);
+      goesOn = typeof answer === 'boolean' ? answer : (await answer) && elapsed() < 2 * stepMs;
+      taken.sequences.push(message.seq);
+      taken.bytes += message.body.length;
+      left -= 1;
+      if (!goesOn) break;
+    }
+    taken.next = left === 0 ? next : add(taken.sequences.at(-1) ?? 0, 1);
+    taken.usedReplicas ||= isFromReplica;
+    taken.restMs = restAfter(idle, probes, elapsed(), isFromReplica ? directHoldUpMs : 0);
+    goesOn &&= taken.restMs === 0 && elapsed() < stepMs;
+  }
   return ok(taken);
+}
+
+async function probe(deps: PipelineDeps, { stream }: RangeArgs): Queried<StreamToRead & Probe> {
+  const sentAt = performance.now();
+  const info = await streamClient(deps, streamPlace(stream)).info(streamToReadReply);
+  return info.ok ? ok({ ...info.value, sentAt, answeredAt: performance.now() }) : info;
 }

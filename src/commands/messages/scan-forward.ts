@@ -23,22 +23,20 @@ export interface ScanRequest {
   readonly maxMessages: number;
   /** The scan stops after this many body bytes. */
   readonly maxBytes: number;
-  /** Concurrent requests to the leader. Default: few, because it has its applications to serve. */
-  readonly parallel?: number | undefined;
 }
 
 export interface ScanResult {
   readonly messages: readonly StoredMessage[];
   /** More messages match, up to the last sequence of interest. */
   readonly more: boolean;
-  /** How often the scan waited for a response. Default: once. */
-  readonly roundTrips?: number;
 }
 
 /** Maximum body bytes per batch. */
 export const batchBytes = 4 * 1024 * 1024;
-/** Messages per scan of the leader in a long read. Few, so that progress shows even over a slow connection. */
-export const leaderReadMessages = 65;
+/** Requests to the leader at a time. */
+const maxParallel = 64;
+/** A server drops a connection that is 64 MiB behind, and any message may be of the largest size, in base64 (bytes). */
+const maxPending = 32 * 1024 * 1024;
 
 /** If a batch has no end marker this long (ms) after its last reply, the rest was lost in transit. */
 const quietMs = 1000;
@@ -51,14 +49,11 @@ const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>(
 /**
  * Reads a batch from any replica (2.11+, if the stream allows direct get). `null`: not possible this way. An account
  * reached through an import may let only one reply through (no `response_type: stream`).
- *
- * `offer` gets each message as it arrives, and returns true to take it out of the result.
  */
 export async function scanReplicas(
   deps: PipelineDeps,
   place: StreamAddress,
   scan: ScanRequest,
-  offer: (message: StoredMessage) => boolean = () => false,
 ): Promise<Result<ScanResult, AccountQueryError> | null> {
   const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
   directGetFailures.set(deps.senders, set);
@@ -86,7 +81,7 @@ export async function scanReplicas(
     const reply = (seen.last = readDirectReply(headerBlock, payload));
     // A mirror with `mirror_direct` responds too, and may hold only some of the messages.
     seen.isUnusable ||= reply.kind === 'unreadable' || (reply.kind === 'message' && !reply.isFrom(name));
-    if (reply.kind === 'message' && !seen.isUnusable && !offer(reply)) messages.push(reply);
+    if (reply.kind === 'message') messages.push(reply);
     return reply.kind !== 'message';
   };
   const options = { deadlineMs: batchDeadline, quietMs, expect: isLast, keepsLast: true } as const;
@@ -118,13 +113,13 @@ export async function scanLeader(
   scan: ScanRequest,
   signal: AbortSignal,
 ): Queried<ScanResult> {
-  const { from, filter, maxMessages, maxBytes, parallel = 8 } = scan;
+  const { from, filter, maxMessages, maxBytes } = scan;
+  const parallel = Math.min(maxParallel, maxPending / (deps.senders.reaching(place.account).link?.maxPayload ?? 1));
   const found: StoredMessage[] = [];
   let bytes = 0;
   let next: Count = from;
   let hops = true;
   let largest = 1;
-  let roundTrips = 0;
   while (found.length < maxMessages && bytes < maxBytes && compare(next, scan.upTo) <= 0) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const queries: readonly MessageQuery[] = hops
@@ -133,7 +128,6 @@ export async function scanLeader(
           (seq) => ({ seq }),
         );
     const answers = await Promise.all(queries.map((query) => getMessage(deps, place, query)));
-    roundTrips += 1;
     const failed = answers.find((answer) => !answer.ok);
     if (failed !== undefined) return failed;
     const messages = answers.flatMap((answer) => (answer.ok && answer.value !== null ? [answer.value] : []));
@@ -145,7 +139,7 @@ export async function scanLeader(
     next = add(hops && first !== undefined ? first.seq : next, hops ? 1 : queries.length);
     hops = filter !== '' || messages.length === 0;
   }
-  return ok({ messages: found, more: compare(next, scan.upTo) <= 0, roundTrips });
+  return ok({ messages: found, more: compare(next, scan.upTo) <= 0 });
 }
 
 function sequences(from: Count, maxMessages: number, upTo: Count): readonly Count[] {

@@ -1,5 +1,6 @@
 import '#testing/engine/websocket.ts';
 import { gzipSync } from 'node:zlib';
+import { headers } from 'nats.ws';
 import { beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
@@ -29,7 +30,6 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
     const pieces: Uint8Array[] = [];
     for (let { from } = args; from <= args.to;) {
       const step = await ask(page, 'messageLines', { ...args, from });
-      expect(step.messages).toBeLessThanOrEqual(args.maxMessages);
       pieces.push(...step.lines);
       from = step.next;
     }
@@ -40,7 +40,7 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
     it(`a range is searched and saved over the ${over}`, async () => {
       const page = await pageOf(over);
       for (const name of streams) {
-        const range = { stream: keyOf(name), from: 1, to: 120, filter: '', maxMessages: 50 };
+        const range = { stream: keyOf(name), from: 1, to: 120, filter: '' };
         const search = async (text: string, filter = '') => {
           const steps: SearchStep[] = [];
           for (let from: Count = 1; from <= range.to; from = steps.at(-1)?.next ?? from)
@@ -70,6 +70,70 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
       }
     });
 
+  /** Creates a stream of 3,000 messages whose bodies start with their sequences. Some are large, odd or deleted. */
+  async function fillLong(name: string, config: object) {
+    await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: 3, ...config });
+    const odd = headers();
+    for (const [key, value] of Object.entries({ B: 'é "1"', a: '', Status: '404' })) odd.append(key, value);
+    await publish(`${name}.odd`, '', { headers: odd });
+    for (let seq = 2; seq < 3000; seq += 1)
+      app().publish(`${name}.${seq % 10}`, `${seq} `.padEnd(seq % 250 === 0 ? 900_000 : 9, 'x'));
+    await publish(`${name}.odd`, new Uint8Array([0xff, 0]));
+    for (const seq of [2, 1500]) await api(`STREAM.MSG.DELETE.${name}`, { seq });
+    await waitUntilInSync(name, 3, 2998);
+    return { stream: keyOf(name), from: 1, to: 3000, filter: '' };
+  }
+
+  /** Resolves with the result, and with the number of consumers that were asked for meanwhile. */
+  async function withConsumers<Value>(name: string, read: () => Promise<Value>) {
+    const created = app().subscribe(`$JS.EVENT.ADVISORY.CONSUMER.CREATED.${name}.*`);
+    await app().flush();
+    const value = await read();
+    await created.drain();
+    return { value, created: created.getReceived() };
+  }
+
+  for (const over of ['prefix', 'connection'] as const)
+    it(`a consumer gives the same lines as the leader over the ${over}, and is gone afterwards`, async () => {
+      const name = `LONG_${over}`;
+      const range = await fillLong(name, {});
+      const page = await pageOf(over);
+      const read = (filter: string) => linesOf(page, { ...range, filter, only: null });
+      const fast = await withConsumers(name, async () => [await read(''), await read(`${name}.7`)]);
+      expect(fast.value.map(({ length }) => length)).toEqual([2998, 300]);
+      expect(fast.created).toBeGreaterThan(0);
+      await expect.poll(() => askAccount(`$JS.API.CONSUMER.NAMES.${name}`)).toMatchObject({ total: 0 });
+
+      // The last places for consumers are left to applications.
+      await api(`STREAM.CREATE.FULL_${over}`, { name: `FULL_${over}`, mirror: { name }, max_consumers: 3 });
+      await waitUntilInSync(`FULL_${over}`, 1, 2998);
+      const mirror = { ...range, stream: keyOf(`FULL_${over}`), only: null };
+      const slow = await withConsumers(`FULL_${over}`, () => linesOf(page, mirror));
+      expect(slow).toEqual({ value: fast.value[0], created: 0 });
+    });
+
+  it('a long work queue is read without a consumer, and keeps its messages', async () => {
+    const range = await fillLong('WORK', { retention: 'workqueue', allow_direct: true });
+    const page = await pageOf('connection');
+    const read = await withConsumers('WORK', () => linesOf(page, { ...range, only: null }));
+    expect([read.value.length, read.created]).toEqual([2998, 0]);
+    expect(await askAccount('$JS.API.STREAM.INFO.WORK')).toMatchObject({ state: { messages: 2998 } });
+  });
+
+  it('a search misses and repeats nothing if its consumer is deleted between two steps', async () => {
+    const range = await fillLong('LOSES', {});
+    const page = await pageOf('connection');
+    const found: Count[] = [];
+    for (let from: Count = 1; from <= range.to;) {
+      const step = await ask(page, 'messageSearch', { ...range, from, sought: textual('x'), wanted: 400 });
+      found.push(...step.matches.map(({ seq }) => seq));
+      from = step.next;
+      const { consumers } = (await askAccount('$JS.API.CONSUMER.NAMES.LOSES')) as { consumers: string[] | null };
+      for (const consumer of consumers ?? []) await api(`CONSUMER.DELETE.LOSES.${consumer}`);
+    }
+    expect(found).toEqual(Array.from({ length: 2997 }, (_, at) => at + 3).filter((seq) => seq !== 1500));
+  });
+
   it('a search leaves a work queue as it is, and reports what it could not search', async () => {
     await api('STREAM.CREATE.QUEUE', { name: 'QUEUE', subjects: ['queue'], retention: 'workqueue' });
     const cut = gzipSync('needle '.repeat(50)).subarray(0, 15);
@@ -82,7 +146,6 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
       from: 1,
       to: 5,
       filter: '',
-      maxMessages: 9,
       sought: textual('needle', false),
       wanted: 9,
     };
@@ -103,7 +166,7 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
     await publish('fields', 'id: 7');
     const page = await pageOf('connection');
     const sought = { kind: 'json', path: 'id', value: '7' } as const;
-    const args = { stream: keyOf('FIELDS'), to: 5101, filter: '', maxMessages: 9000, sought, wanted: 9 };
+    const args = { stream: keyOf('FIELDS'), to: 5101, filter: '', sought, wanted: 9 };
     const steps: SearchStep[] = [];
     for (let from: Count = 1; from <= args.to; from = steps.at(-1)?.next ?? from)
       steps.push(await ask(page, 'messageSearch', { ...args, from }));
@@ -128,7 +191,6 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
       from: 1,
       to: 10,
       filter: '',
-      maxMessages: 9,
       sought: textual('1'),
       wanted: 1,
     };

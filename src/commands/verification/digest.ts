@@ -1,4 +1,6 @@
 import { treatmentsOf } from '#domain/copying/headers.ts';
+import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import type { DigestedMessage } from './reader.ts';
 
 /**
  * 53 bits of a message's subject, headers and body. It finds damage, not forgery: a cryptographic hash in JavaScript
@@ -29,6 +31,14 @@ export function digestOfDelivered(
 ): number {
   const kept = headers.filter(([name]) => !name.startsWith('Nats-') || treatmentsOf(name).mirror === 'kept');
   return digestOf(subject, kept.join('\n'), body);
+}
+
+export function digested({ seq, time, subject, headers, body }: StoredMessage): DigestedMessage {
+  const digest =
+    headers.kind === 'read'
+      ? digestOfDelivered(subject, headers.fields, body)
+      : digestOf(subject, headers.block.join(), body);
+  return { seq: Number(seq), time, bytes: body.length, digest };
 }
 
 /** Reversible, so a change within one word always changes the digest. */

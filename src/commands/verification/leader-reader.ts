@@ -2,16 +2,14 @@ import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
-import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
-import { digestOf } from './digest.ts';
+import { digested } from './digest.ts';
 import {
   askLeader,
   hindranceOf,
   maxFailures,
   mayPass,
   pauseAfterFailure,
-  type DigestedMessage,
   type ReadContext,
   type ReplicaReader,
   type Tried,
@@ -65,8 +63,4 @@ export async function makeLeader(context: ReadContext, stepDown: StepDown, serve
     await sleep(context.deps.clock, refusal === null ? 250 : 1000, context.signal);
   }
   return err({ kind: 'notLeader', servers: [server], refusal });
-}
-
-function digested({ seq, time, subject, headerBlock, body }: StoredMessage): DigestedMessage {
-  return { seq: Number(seq), time, bytes: body.length, digest: digestOf(subject, headerBlock.join(), body) };
 }

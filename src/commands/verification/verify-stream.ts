@@ -8,7 +8,7 @@ import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ReplicatedStream } from '#wire/ops/verification.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { compareReplicas, type ComparedReplicas } from './compare-replicas.ts';
-import { consumerReader } from './consumer-reader.ts';
+import { consumerReader } from './replica-reader.ts';
 import { leaderReader, makeLeader, type StepDown } from './leader-reader.ts';
 import { askLeader, type ReadContext, type Tried } from './reader.ts';
 

@@ -3,7 +3,6 @@ import type { WireValue } from '#domain/messages/bodies/find-protobuf-field.ts';
 import {
   maxMatches,
   maxSearchTextLength,
-  maxStepMessages,
   type LinesStep,
   type LinesStepArgs,
   type SearchStep,
@@ -43,7 +42,6 @@ const step = {
   from: count,
   to: count,
   filter: text,
-  maxMessages: v.pipe(upTo(maxStepMessages), v.minValue(1)),
 };
 const shortText = v.pipe(v.string(), v.maxLength(maxSearchTextLength));
 /** Room for the longest text in UTF-8. */

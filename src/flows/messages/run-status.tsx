@@ -42,7 +42,7 @@ export function RunStatus({ testId, range, run, title, notes, warnings, children
     ...(range.filter === '' ? [] : [t('messages:run.filter', { filter: literal(range.filter) })]),
     ...notes,
     ...(progress.usedReplicas ? [t('messages:from.copies')] : []),
-    ...(run.isYielding ? [t('messages:run.yielding')] : []),
+    ...(isRunning && run.restMs > 0 ? [t('messages:run.yielding')] : []),
   ];
   const missing = [
     ...(state === 'paused' || state === 'replaced' ? [t(`messages:run.${state}`)] : []),

@@ -24,21 +24,18 @@ export interface SaveRequest {
 }
 
 /** Saves messages as JSON lines. A complete file is saved at once, an incomplete one only on request. */
-export function SaveRun({ range, search, isFullSpeed }: SaveRequest & { readonly isFullSpeed: boolean }) {
+export function SaveRun({ range, search }: SaveRequest) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const { name } = streamPlace(range.stream);
   // Each step's lines go into a Blob, which the browser may keep on disk.
-  const run = useRangeRun<LinesStep, Blob>(
-    () => ({
-      range,
-      nothing: new Blob(),
-      step: (part, _, signal) => ask('messageLines', { ...range, ...part, only: search?.sequences ?? null }, signal),
-      merge: (file, { lines }) => new Blob([file, ...lines]),
-      isFull: (file) => file.size >= maxSavedBytes,
-    }),
-    isFullSpeed,
-  );
+  const run = useRangeRun<LinesStep, Blob>(() => ({
+    range,
+    nothing: new Blob(),
+    step: (from, _, signal) => ask('messageLines', { ...range, from, only: search?.sequences ?? null }, signal),
+    merge: (file, { lines }) => new Blob([file, ...lines]),
+    isFull: (file) => file.size >= maxSavedBytes,
+  }));
   const selection = { ...range, stream: name, search };
   const isComplete = isCompleteFile(selection, run.progress);
   const isRunning = run.state === 'running';

@@ -45,15 +45,7 @@ async function show() {
   const poll = createStore(() => ({ state: state(), isStale: false }));
   const Form = () => (
     <EngineProvider client={client}>
-      <SearchForm
-        stream={stream.key}
-        filter=""
-        {...useStore(poll)}
-        isFullSpeed={false}
-        onFullSpeed={vi.fn()}
-        onSearch={vi.fn()}
-        onSave={onSave}
-      />
+      <SearchForm stream={stream.key} filter="" {...useStore(poll)} onSearch={vi.fn()} onSave={onSave} />
     </EngineProvider>
   );
   const router = createRouter({ routeTree: createRootRoute({ component: Form }), history: createMemoryHistory() });

@@ -25,15 +25,13 @@ interface SearchFormProps {
   readonly state: StreamFacts;
   /** The last request for the state has failed. */
   readonly isStale: boolean;
-  readonly isFullSpeed: boolean;
-  readonly onFullSpeed: (isFullSpeed: boolean) => void;
   readonly onSearch: (request: SearchRequest) => void;
   readonly onSave: (request: SaveRequest) => void;
 }
 
 /** What to find, the range, and how much reading that range takes. */
 export function SearchForm(props: SearchFormProps) {
-  const { stream, filter, state, isStale, isFullSpeed, onFullSpeed, onSearch, onSave } = props;
+  const { stream, filter, state, isStale, onSearch, onSave } = props;
   const { t } = useTranslation();
   const draft = useSearchTerms(streamPlace(stream).account, filter);
   const { terms } = draft;
@@ -88,7 +86,6 @@ export function SearchForm(props: SearchFormProps) {
               onChecked={(matchCase) => draft.change({ matchCase })}
             />
           )}
-          <CheckField label={t('messages:find.fullSpeed')} checked={isFullSpeed} onChecked={onFullSpeed} />
           <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
             {t('messages:save.range')}
           </Button>
@@ -103,7 +100,6 @@ export function SearchForm(props: SearchFormProps) {
               : preview?.ok === true && describeCost(t, state, preview.value)}
           </p>
         </div>
-        {isFullSpeed && <p className="type-small text-warn-ink">{t('messages:find.fullSpeedCost')}</p>}
         {isStale && (
           <p className="type-small text-warn-ink">
             <Message id="messages:find.stale" elements={{ age: <Age at={state.asOf} ago /> }} />

@@ -23,7 +23,6 @@ export interface SearchRequest extends SearchTerms {
 
 interface SearchRunProps {
   readonly request: SearchRequest;
-  readonly isFullSpeed: boolean;
   readonly onSearch: (request: SearchRequest) => void;
   readonly onSave: (request: SaveRequest) => void;
   /** Lists the matches. */
@@ -31,29 +30,26 @@ interface SearchRunProps {
 }
 
 /** Runs one search, and says what it has and has not searched. */
-export function SearchRun({ request, isFullSpeed, onSearch, onSave, children }: SearchRunProps) {
+export function SearchRun({ request, onSearch, onSave, children }: SearchRunProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const replay = useReplay();
   const { range, sought, label, isOtherType } = request;
-  const run = useRangeRun<SearchStep, SearchFindings>(
-    () => ({
-      range,
-      nothing: { matches: [], misfits: 0, unopened: 0 },
-      step: (part, { matches }, signal) =>
-        ask('messageSearch', { ...range, ...part, sought, wanted: maxMatches - matches.length }, signal),
-      merge: (found, step) => {
-        const added = step.matches.filter((match) => isOtherType?.(match) !== true);
-        return {
-          matches: added.length === 0 ? found.matches : [...found.matches, ...added],
-          misfits: found.misfits + step.misfits,
-          unopened: found.unopened + step.unopened,
-        };
-      },
-      isFull: ({ matches }) => matches.length >= maxMatches,
-    }),
-    isFullSpeed,
-  );
+  const run = useRangeRun<SearchStep, SearchFindings>(() => ({
+    range,
+    nothing: { matches: [], misfits: 0, unopened: 0 },
+    step: (from, { matches }, signal) =>
+      ask('messageSearch', { ...range, from, sought, wanted: maxMatches - matches.length }, signal),
+    merge: (found, step) => {
+      const added = step.matches.filter((match) => isOtherType?.(match) !== true);
+      return {
+        matches: added.length === 0 ? found.matches : [...found.matches, ...added],
+        misfits: found.misfits + step.misfits,
+        unopened: found.unopened + step.unopened,
+      };
+    },
+    isFull: ({ matches }) => matches.length >= maxMatches,
+  }));
   const { state, progress } = run;
   const { matches, misfits, unopened } = run.found;
   const rows = useMemo(() => toMessageRows(matches, 'oldest', false), [matches]);

@@ -20,7 +20,6 @@ export function SearchView(common: MessagesPartProps) {
   const { answer, told } = useAccountQueryWithLast('messagePage', onlyState(stream), { every: refreshIntervalMs });
   const [searching, startSearch] = useLatest<SearchRequest>();
   const [saving, onSave] = useLatest<SaveRequest>();
-  const [isFullSpeed, onFullSpeed] = useState(false);
   if (told === null) {
     return answer?.ok === false ? (
       <AccountQueryErrorNotice problem={answer.error} account={streamPlace(stream).account} />
@@ -36,17 +35,11 @@ export function SearchView(common: MessagesPartProps) {
   return (
     <>
       <div className={searching === null || search.message === '' ? 'contents' : 'hidden @5xl:contents'}>
-        <SearchForm
-          {...{ stream, state, isFullSpeed, onFullSpeed, onSearch, onSave }}
-          isStale={answer?.ok === false}
-          filter={search.subject}
-        />
+        <SearchForm {...{ stream, state, onSearch, onSave }} isStale={answer?.ok === false} filter={search.subject} />
       </div>
-      {saving !== null && (
-        <SaveRun key={`save ${String(saving.number)}`} {...saving.request} isFullSpeed={isFullSpeed} />
-      )}
+      {saving !== null && <SaveRun key={`save ${String(saving.number)}`} {...saving.request} />}
       {searching !== null && (
-        <SearchRun key={searching.number} request={searching.request} {...{ isFullSpeed, onSearch, onSave }}>
+        <SearchRun key={searching.number} request={searching.request} {...{ onSearch, onSave }}>
           {(rows) => <MessagePanes {...common} rows={rows} state={state} />}
         </SearchRun>
       )}

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { maxStepMessages, type RangeStep } from '#domain/messages/reading/message-search.ts';
+import type { RangeStep } from '#domain/messages/reading/message-search.ts';
 import type { Count } from '#domain/base/count.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { PageLoadError } from './use-paged.ts';
@@ -14,27 +14,24 @@ afterEach(() => {
 
 function start() {
   vi.useFakeTimers();
-  const asked: { from: Count; maxMessages: number; answer: (step: Result<RangeStep, PageLoadError>) => void }[] = [];
+  const asked: { from: Count; answer: (step: Result<RangeStep, PageLoadError>) => void }[] = [];
   const task: RangeTask<RangeStep, null> = {
     range: { from: 1, to: 30 },
     nothing: null,
     merge: () => null,
     isFull: () => false,
-    step: (part) => new Promise((answer) => void asked.push({ ...part, answer })),
+    step: (from) => new Promise((answer) => void asked.push({ from, answer })),
   };
-  const { result, rerender } = renderHook((isFullSpeed) => useRangeRun(() => task, isFullSpeed), {
-    initialProps: false,
-  });
+  const { result } = renderHook(() => useRangeRun(() => task));
   const answer = async (step: Result<RangeStep, PageLoadError>, ms = 250) => {
     await act(() => Promise.resolve(asked.at(-1)?.answer(step)));
     await act(() => vi.advanceTimersByTimeAsync(ms));
   };
-  return { result, asked, answer, setFullSpeed: rerender };
+  return { result, asked, answer };
 }
 
-const load = { responseMs: 1, lastSeq: 30, readingMs: 2, roundTrips: 1 };
-const upTo = (next: number) =>
-  ok({ next, messages: 10, bytes: 0, expired: 0, usedReplicas: false, isReplaced: false, load });
+const upTo = (next: number, restMs = 0) =>
+  ok({ next, messages: 10, bytes: 0, expired: 0, usedReplicas: false, isReplaced: false, restMs });
 
 it('neither skips nor repeats a message after a stop or a failure', async () => {
   const { result, asked, answer } = start();
@@ -52,25 +49,14 @@ it('neither skips nor repeats a message after a stop or a failure', async () => 
   expect(result.current).toMatchObject({ state: 'done', progress: { messages: 30 }, failure: null });
 });
 
-it('rests between steps, until full speed is chosen', async () => {
-  const { asked, answer, setFullSpeed } = start();
-  await answer(upTo(11), 249);
-  expect(asked).toHaveLength(1);
-  await act(() => vi.advanceTimersByTimeAsync(1));
-  setFullSpeed(true);
-  await answer(upTo(21), 0);
-  expect(asked.map(({ maxMessages }) => maxMessages)).toEqual([1000, 1250, maxStepMessages]);
-});
-
-it('shows a step at once, and says so while it rests long for publishers', async () => {
-  const { result, asked, answer, setFullSpeed } = start();
-  await answer(upTo(11));
-  expect(result.current.isYielding).toBe(false);
-  await answer(ok({ ...upTo(21).value, load: { ...load, lastSeq: 31 } }), 1999);
+it('shows a step at once, and then rests for as long as the step says', async () => {
+  const { result, asked, answer } = start();
+  await answer(upTo(11), 0);
   expect(asked).toHaveLength(2);
-  expect(result.current).toMatchObject({ isYielding: true, progress: { next: 21 } });
-  setFullSpeed(true);
-  expect(result.current.isYielding).toBe(false);
+  await answer(upTo(21, 2000), 1999);
+  expect([asked.length, result.current]).toMatchObject([2, { restMs: 2000, progress: { next: 21 } }]);
+  await act(() => vi.advanceTimersByTimeAsync(1));
+  expect(asked).toHaveLength(3);
 });
 
 it('pauses after five minutes, and counts anew when it is continued', async () => {

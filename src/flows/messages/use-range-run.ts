@@ -1,15 +1,7 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import {
-  advanced,
-  maxStepMessages,
-  notStarted,
-  type RangeProgress,
-  type RangeStep,
-  type StepArgs,
-} from '#domain/messages/reading/message-search.ts';
+import { useEffect, useState } from 'react';
+import { advanced, notStarted, type RangeProgress, type RangeStep } from '#domain/messages/reading/message-search.ts';
 import type { SequenceRange } from '#domain/messages/reading/messages.ts';
-import { firstPace, paceAfter, type ReadPace } from '#domain/messages/reading/read-pace.ts';
-import { compare } from '#domain/base/count.ts';
+import { compare, type Count } from '#domain/base/count.ts';
 import type { Result } from '#lib/result.ts';
 import type { PageLoadError } from './use-paged.ts';
 
@@ -20,11 +12,7 @@ const maxUnattendedMs = 5 * 60_000;
 export interface RangeTask<Step extends RangeStep, Found> {
   readonly range: SequenceRange;
   readonly nothing: Found;
-  readonly step: (
-    part: Pick<StepArgs, 'from' | 'maxMessages'>,
-    found: Found,
-    signal: AbortSignal,
-  ) => Promise<Result<Step, PageLoadError>>;
+  readonly step: (from: Count, found: Found, signal: AbortSignal) => Promise<Result<Step, PageLoadError>>;
   readonly merge: (found: Found, step: Step) => Found;
   readonly isFull: (found: Found) => boolean;
 }
@@ -34,16 +22,13 @@ export interface RangeRun<Found> {
   readonly progress: RangeProgress;
   readonly found: Found;
   readonly failure: PageLoadError | null;
-  readonly pace: ReadPace;
-  /** When the next step is due at the default pace, by `performance.now()`. */
-  readonly dueAt: number;
+  /** Before the next step. */
+  readonly restMs: number;
   /** The time since it was last started or continued. */
   readonly unattendedMs: number;
 }
 
 export interface RangeControl<Found> extends RangeRun<Found> {
-  /** It reads slowly for the sake of the stream's publishers. */
-  readonly isYielding: boolean;
   readonly stop: () => void;
   readonly resume: () => void;
 }
@@ -51,39 +36,29 @@ export interface RangeControl<Found> extends RangeRun<Found> {
 /**
  * Runs a task until it ends or the component is unmounted. A step counts in full or not at all, so continuing after a
  * stop or a failure neither skips nor repeats a message. Another task needs another component instance.
- * The speed may change while it runs.
  */
-export function useRangeRun<Step extends RangeStep, Found>(
-  create: () => RangeTask<Step, Found>,
-  isFullSpeed: boolean,
-): RangeControl<Found> {
+export function useRangeRun<Step extends RangeStep, Found>(create: () => RangeTask<Step, Found>): RangeControl<Found> {
   const [task] = useState(create);
   const [run, setRun] = useState<RangeRun<Found>>({
     state: 'running',
     progress: notStarted(task.range),
     found: task.nothing,
     failure: null,
-    pace: firstPace,
-    dueAt: 0,
+    restMs: 0,
     unattendedMs: 0,
   });
-  const isPaced = useEffectEvent(() => !isFullSpeed);
   useEffect(() => {
     if (run.state !== 'running') return;
     const abort = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const step = async () => {
       const waitingSince = performance.now();
-      const restMs = isPaced() ? run.dueAt - waitingSince : 0;
-      if (restMs > 0) await new Promise((resolve) => (timer = setTimeout(resolve, restMs)));
-      const startedAt = performance.now();
-      const part = { from: run.progress.next, maxMessages: isPaced() ? run.pace.maxMessages : maxStepMessages };
-      const next = afterStep(task, run, await task.step(part, run.found, abort.signal));
+      if (run.restMs > 0) await new Promise((resolve) => (timer = setTimeout(resolve, run.restMs)));
+      const next = afterStep(task, run, await task.step(run.progress.next, run.found, abort.signal));
       if (abort.signal.aborted) return;
-      const dueAt = startedAt + next.pace.intervalMs;
       const unattendedMs = run.unattendedMs + performance.now() - waitingSince;
       const state = next.state === 'running' && unattendedMs >= maxUnattendedMs ? 'paused' : next.state;
-      setRun((current) => (current === run ? { ...next, state, dueAt, unattendedMs } : current));
+      setRun((current) => (current === run ? { ...next, state, unattendedMs } : current));
     };
     void step();
     return () => {
@@ -93,7 +68,6 @@ export function useRangeRun<Step extends RangeStep, Found>(
   }, [task, run]);
   return {
     ...run,
-    isYielding: run.state === 'running' && run.pace.isWritten && !isFullSpeed,
     stop: () => setRun((now) => (now.state === 'running' ? { ...now, state: 'stopped' } : now)),
     resume: () => setRun((now) => ({ ...now, state: 'running', failure: null, unattendedMs: 0 })),
   };
@@ -110,7 +84,7 @@ function afterStep<Step extends RangeStep, Found>(
   const next = {
     ...run,
     progress,
-    pace: paceAfter(run.pace, answer.value),
+    restMs: answer.value.restMs,
     found: task.merge(run.found, answer.value),
   };
   if (compare(progress.next, task.range.to) > 0) return { ...next, state: 'done' };

@@ -1,7 +1,8 @@
-import { count, type Count } from '#domain/base/count.ts';
+import type { Count } from '#domain/base/count.ts';
 import { serverMs, type ServerMs } from '#domain/base/time.ts';
 import { lenientText } from '#domain/messages/bodies/utf8.ts';
 import type { MessageHeaders } from '#domain/messages/reading/messages.ts';
+import { numberIn } from './delivered-message.ts';
 import { readHeaderBlock, type StoredMessage } from './stored-message.ts';
 
 /** One reply to a `DIRECT.GET` for a batch: a message, or why there is none. */
@@ -18,7 +19,7 @@ export type DirectReply =
   /** Rejected or malformed. */
   | { readonly kind: 'unreadable' };
 
-const [lineFeed, space, zero] = [0x0a, 0x20, 0x30];
+const [lineFeed, space] = [0x0a, 0x20];
 const noBytes = new Uint8Array();
 const noHeaders = readHeaderBlock(noBytes);
 
@@ -74,10 +75,7 @@ class DirectMessage implements StoredMessage {
     private readonly lines: LineStarts,
     readonly body: Uint8Array,
   ) {
-    const [first, end] = [lines.sequence + 'Nats-Sequence: '.length, lines.time - 2];
-    let seq = 0;
-    for (let at = first; at < end; at += 1) seq = seq * 10 + (block[at] ?? 0) - zero;
-    this.seq = Number.isSafeInteger(seq) ? seq : count(BigInt(lenientText(block, first, end)));
+    this.seq = numberIn(block, lines.sequence + 'Nats-Sequence: '.length, lines.time - 2);
     // An empty block, which has only its status line, cannot be told from none.
     if (lines.stream === 'NATS/1.0\r\n'.length) return;
     // The line end before the server's lines, twice, gives the block its empty line back.

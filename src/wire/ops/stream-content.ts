@@ -1,13 +1,17 @@
 import type { StreamFacts } from '#domain/messages/reading/messages.ts';
-import type { Count } from '#domain/base/count.ts';
-import type { ServerMs } from '#domain/base/time.ts';
+import type { Count, Limit } from '#domain/base/count.ts';
+import { serverName, type ServerName } from '#domain/base/ids.ts';
+import type { DurationMs, ServerMs } from '#domain/base/time.ts';
 import {
   counter,
   entries,
   field,
   fields,
   flag,
+  limit,
   Mismatch,
+  nameOrNull,
+  nanoseconds,
   optional,
   rows,
   size,
@@ -19,7 +23,9 @@ import { apiFamily } from '#wire/family.ts';
 import { streamState } from '#wire/stream.ts';
 
 /** The parts of `STREAM.INFO` that are needed to browse a stream. */
-export const streamFactsReply = apiFamily<Omit<StreamFacts, 'asOf'>>('STREAM.INFO', (reply) => {
+export const streamFactsReply = apiFamily('STREAM.INFO', factsIn);
+
+function factsIn(reply: ReplyFields): Omit<StreamFacts, 'asOf'> {
   const config = field(reply, 'config', fields);
   return {
     ...field(reply, 'state', streamState),
@@ -29,6 +35,30 @@ export const streamFactsReply = apiFamily<Omit<StreamFacts, 'asOf'>>('STREAM.INF
     denyDelete: optional(config, 'deny_delete', flag, false),
     denyPurge: optional(config, 'deny_purge', flag, false),
     mirrorOf: optional(config, 'mirror', mirrorName, null),
+  };
+}
+
+/** What decides how a long range of a stream is read, and how fast. */
+export interface StreamToRead extends Omit<StreamFacts, 'asOf'> {
+  readonly hasLimitsRetention: boolean;
+  readonly leader: ServerName | null;
+  readonly maxConsumers: Limit;
+  /** For its consumers. 0: no limit. */
+  readonly maxInactivity: DurationMs;
+  /** By the leader's clock, with the fraction of a millisecond. */
+  readonly handledAt: number;
+}
+
+export const streamToReadReply = apiFamily<StreamToRead>('STREAM.INFO', (reply) => {
+  const config = field(reply, 'config', fields);
+  const [, fraction = ''] = /\.\d{3}(\d*)/.exec(optional(reply, 'ts', text, '')) ?? [];
+  return {
+    ...factsIn(reply),
+    hasLimitsRetention: optional(config, 'retention', text, '') === 'limits',
+    leader: optional(optional(reply, 'cluster', fields, {}), 'leader', nameOrNull(serverName), null),
+    maxConsumers: optional(config, 'max_consumers', limit, 0),
+    maxInactivity: optional(optional(config, 'consumer_limits', fields, {}), 'inactive_threshold', nanoseconds, 0),
+    handledAt: optional(reply, 'ts', time, 0) + Number(`0.${fraction}`),
   };
 });
 

@@ -20,23 +20,16 @@ const lengthAfter = 120;
  * composed or decomposed, and as the `\u` escapes that many JSON encoders write.
  */
 export function textFinder({ text, matchCase }: SearchText): (within: string) => Excerpt | null {
-  const fold = matchCase ? (same: string) => same : lowerCase;
   const typed = [text, text.normalize('NFC'), text.normalize('NFD')];
-  const escapable = matchCase ? [text] : [text, text.toLowerCase(), text.toUpperCase()];
-  const needles = [...new Set([...typed, ...escapable.flatMap(escaped)].map(fold))];
+  const escapable = matchCase || !/\P{ASCII}/u.test(text) ? [text] : [text, text.toLowerCase(), text.toUpperCase()];
+  // Unicode folds no other letter to İ.
+  const literal = (character: string) => (!matchCase && /[iIİ]/.test(character) ? '[iİ]' : RegExp.escape(character));
+  const sought = [...typed, ...escapable.flatMap(escaped)].map((one) => Array.from(one, literal).join(''));
+  const pattern = new RegExp([...new Set(sought)].join('|'), matchCase ? 'u' : 'iu');
   return (within) => {
-    const folded = fold(within);
-    for (const needle of needles) {
-      const at = folded.indexOf(needle);
-      if (at >= 0) return excerptOf(within, at, at + needle.length);
-    }
-    return null;
+    const found = pattern.exec(within);
+    return found && excerptOf(within, found.index, found.index + found[0].length);
   };
-}
-
-/** Keeps every position: İ alone has a longer lower case, and that of Σ alone depends on its neighbours. */
-function lowerCase(text: string): string {
-  return text.replaceAll('İ', 'i').toLowerCase().replaceAll('ς', 'σ');
 }
 
 function escaped(text: string): readonly string[] {

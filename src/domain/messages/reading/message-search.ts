@@ -6,13 +6,12 @@ import type { SearchText } from '#domain/messages/bodies/find-text.ts';
 import type { MessageListItem, SequenceRange, StreamFacts } from './messages.ts';
 
 /**
- * Queries that read through many messages. Each is one short step, and the page asks for the next, so the engine keeps
- * nothing and nothing runs once the page has gone. They only get messages: no consumer is involved.
+ * Queries that read through many messages. Each is one short step, and the page asks for the next, so nothing runs
+ * once the page has gone.
  */
 
 export const maxSearchTextLength = 200;
 export const maxMatches = 1000;
-export const maxStepMessages = 250_000;
 export const maxStepBytes = 8 * 1024 * 1024;
 
 export interface RangeArgs extends SequenceRange {
@@ -21,20 +20,15 @@ export interface RangeArgs extends SequenceRange {
   readonly filter: string;
 }
 
-export interface StepArgs extends RangeArgs {
-  /** The step reads no more, which is how a page sets its pace. */
-  readonly maxMessages: number;
-}
-
 export type Sought = ({ readonly kind: 'text' } & SearchText) | SoughtField;
 
-export interface SearchStepArgs extends StepArgs {
+export interface SearchStepArgs extends RangeArgs {
   readonly sought: Sought;
   /** The step ends with this many matches. */
   readonly wanted: number;
 }
 
-export interface LinesStepArgs extends StepArgs {
+export interface LinesStepArgs extends RangeArgs {
   /** Only these sequences of the range, in ascending order; `null`: all. */
   readonly only: readonly Count[] | null;
 }
@@ -52,21 +46,11 @@ export interface RangeProgress {
   readonly usedReplicas: boolean;
 }
 
-/** How the servers responded during a step. */
-export interface StepLoad {
-  /** Of the leader to a request for the stream's state, before any message was read. */
-  readonly responseMs: DurationMs;
-  /** Of the stream, by that response. */
-  readonly lastSeq: Count;
-  readonly readingMs: DurationMs;
-  /** How often the reading waited for a response. */
-  readonly roundTrips: number;
-}
-
 export interface RangeStep extends RangeProgress {
   /** The stream ends before the range does, so it is no longer the stream that was being read. Nothing was read. */
   readonly isReplaced: boolean;
-  readonly load: StepLoad;
+  /** The next step should wait this long, because the reading has held up the servers' clients. */
+  readonly restMs: DurationMs;
 }
 
 export interface SearchFindings {

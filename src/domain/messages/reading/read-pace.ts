@@ -1,58 +1,48 @@
 import type { Count } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { maxStepMessages, type RangeStep } from './message-search.ts';
+import { sequencesBefore } from './message-search.ts';
 
 /*
- * The default pace of a search or a save. It keeps the servers busy for a share of the time, so it is as fast as they
- * are, and it yields to publishers and to whatever else makes the servers respond more slowly.
+ * The pace of a search or a save. It reads without pauses for as long as that holds up hardly anyone, which it measures
+ * by asking the stream's leader for its state before and during each step.
  */
 
-export interface ReadPace {
-  /** For the next step. */
-  readonly maxMessages: number;
-  /** From the start of the last step to that of the next. */
-  readonly intervalMs: DurationMs;
-  /** The leader's quickest response so far, which is about the time that the network takes. */
-  readonly quickestMs: DurationMs;
-  /** Of the stream at the last step. `null`: there has been none. */
-  readonly lastSeq: Count | null;
-  /** Messages were published to the stream between the last two steps. */
-  readonly isWritten: boolean;
+/** One such request. The times are in ms, with fractions. */
+export interface Probe {
+  readonly sentAt: number;
+  /** By the leader's clock. */
+  readonly handledAt: number;
+  readonly answeredAt: number;
+  readonly lastSeq: Count;
 }
 
-const maxIntervalMs = 5000;
-const leastMessages = 100;
+const maxRestMs = 5000;
+/** A delay below this and a quarter of the round trip cannot be told from noise (ms). */
+const noiseMs = 0.2;
+/** Fewer writes show no rate. */
+const leastWrites = 5;
+/** So many publishers may be waiting because of the reading, on average. */
+const toleratedWaiting = 0.2;
+/** For each further one, it rests this many times as long as it has read. */
+const restPerWaiting = 200;
+/** Such a delay also hurts the clients of other streams, so it reads at most half of the time (ms). */
+const strainedMs = 25;
+
 /**
- * A replica stores nothing while it collects a batch, so each step holds up some publishers, however small it is. A stream
- * that is being written therefore gets fewer steps, as well as a far smaller share.
+ * How long to rest after reading. Only the way to the leader counts as delay, because its response queues behind the
+ * messages that are being read.
+ * @param holdUpMs what a publisher waits in any case
  */
-const aims = { quiet: { share: 0.5, intervalMs: 250 }, written: { share: 0.04, intervalMs: 2000 } } as const;
-/** A response that takes this much longer than the quickest shows a busy server, and divides the share. */
-const slow = { times: 2, plusMs: 10, divisor: 4 } as const;
-
-export const firstPace: ReadPace = {
-  maxMessages: 1000,
-  intervalMs: 0,
-  quickestMs: Infinity,
-  lastSeq: null,
-  isWritten: false,
-};
-
-export function paceAfter(pace: ReadPace, { messages, load }: Pick<RangeStep, 'messages' | 'load'>): ReadPace {
-  const { responseMs, readingMs, roundTrips, lastSeq } = load;
-  const quickestMs = Math.min(pace.quickestMs, responseMs);
-  const isWritten = pace.lastSeq !== null && pace.lastSeq !== lastSeq;
-  const isSlow = responseMs > slow.times * quickestMs + slow.plusMs;
-  const aim = isWritten ? aims.written : aims.quiet;
-  const share = aim.share / (isSlow ? slow.divisor : 1);
-  // Time on the network costs the servers nothing. It is only an estimate, so a part of the time counts in any case.
-  const workMs = Math.max(readingMs - roundTrips * quickestMs, readingMs / 4, 1);
-  const fitting = (messages * share * aim.intervalMs) / workMs;
-  return {
-    maxMessages: Math.round(Math.max(leastMessages, Math.min(fitting, 4 * pace.maxMessages, maxStepMessages))),
-    intervalMs: Math.min(Math.max(workMs / share, aim.intervalMs), maxIntervalMs),
-    quickestMs,
-    lastSeq,
-    isWritten,
-  };
+export function restAfter(idle: Probe, probes: readonly Probe[], readingMs: DurationMs, holdUpMs = 0): DurationMs {
+  const last = probes.at(-1);
+  if (last === undefined) return 0;
+  const wayThere = ({ sentAt, handledAt }: Probe) => handledAt - sentAt;
+  // A new leader has another clock, so the round trip is the limit.
+  const delays = probes.map((one) => Math.min(wayThere(one) - wayThere(idle), one.answeredAt - one.sentAt));
+  const median = delays.toSorted((a, b) => a - b)[Math.floor(delays.length / 2)] ?? 0;
+  const delayMs = Math.max(median - noiseMs - (idle.answeredAt - idle.sentAt) / 4, holdUpMs);
+  const writes = sequencesBefore(last.lastSeq, idle.lastSeq);
+  const waiting = writes < leastWrites ? 0 : (delayMs * writes) / (last.answeredAt - idle.sentAt);
+  const times = Math.max(restPerWaiting * (waiting - toleratedWaiting), delayMs > strainedMs ? 1 : 0);
+  return Math.round(Math.min(times * readingMs, maxRestMs));
 }

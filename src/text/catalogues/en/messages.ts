@@ -109,8 +109,6 @@ export default {
       enumValue: '“{{name}}” cannot have this value. Use a number or one of these: {{known}}.',
     },
     matchCase: 'Match case',
-    fullSpeed: 'Full speed',
-    fullSpeedCost: 'At full speed, Conclave reads without pauses, which can delay publishers and consumers.',
     start: 'Search',
     cost_one:
       'Reads up to {{count}} message, about {{bytes}}, in sequences {{first}} to {{last}}. Nothing is consumed.',
@@ -149,7 +147,7 @@ export default {
     filter: 'Limited to the subject {{filter}}.',
     expired_one: 'Up to {{count}} message expired or was removed before it was read.',
     expired_other: 'Up to {{count}} messages expired or were removed before they were read.',
-    yielding: 'Conclave reads slowly, to spare the publishers of this stream. Select “Full speed” to read faster.',
+    yielding: 'Conclave reads slowly, because reading delays the servers’ clients.',
     paused: 'Paused after a long read, to spare the cluster.',
     replaced: 'The stream now ends before this range does. It may have been deleted and created again.',
     resume: 'Continue',

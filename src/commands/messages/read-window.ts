@@ -1,6 +1,6 @@
 import type { DurationMs } from '#domain/base/time.ts';
 
-const [minBytes, maxBytes] = [32 * 1024, 2 * 1024 * 1024];
+const [minBytes, maxBytes] = [64 * 1024, 2 * 1024 * 1024];
 /** Polls wait behind a batch, so it should cross the link in about this time. */
 const target: DurationMs = 500;
 
@@ -10,7 +10,7 @@ export class ReadWindow {
 
   /** A batch that did not fill the window proves no more speed than it had. */
   fitTo(received: number, took: DurationMs): void {
-    const fitting = Math.min(2 * this.bytes, (received * target) / Math.max(1, took));
+    const fitting = Math.min(4 * this.bytes, (received * target) / Math.max(1, took));
     this.bytes = Math.round(Math.min(maxBytes, Math.max(minBytes, fitting)));
   }
 }

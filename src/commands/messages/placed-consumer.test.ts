@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { serverName } from '#domain/base/ids.ts';
 import { err, ok } from '#lib/result.ts';
-import { withConsumerOn } from './placed-consumer.ts';
-import type { ReadContext } from './reader.ts';
+import { placeConsumer } from './placed-consumer.ts';
+import type { ReadContext } from '#commands/verification/reader.ts';
 
 const on = (leader: string) => ({ cluster: { leader }, config: {} });
 const refused = (err_code: number, description: string) => ({ error: { code: 400, err_code, description } });
@@ -18,12 +18,12 @@ function place(server: string, replies: readonly object[]) {
   };
   const deps = { apiPrefix: () => ['$JS', 'API'], senders: { over: () => null, sendChange: change } };
   const context = { deps, place: { name: 'S' }, signal: new AbortController().signal } as unknown as ReadContext;
-  const wanted = { server: serverName(server), from: 1, maxInactivity: 0 };
-  return withConsumerOn(context, wanted, () => Promise.resolve(ok('read')));
+  const wanted = { server: serverName(server), from: 1, filter: '', maxInactivity: 0 };
+  return placeConsumer(context, wanted);
 }
 
 it('reads a replica although another server does not run its own', async () => {
-  expect(await place('n1', [notRunning, on('n2'), on('n1')])).toEqual(ok('read'));
+  expect(await place('n1', [notRunning, on('n2'), on('n1')])).toMatchObject({ ok: true });
 });
 
 it('reports a replica that its server does not run as unread, so that no caller reads the leader in its place', async () => {

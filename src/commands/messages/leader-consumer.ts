@@ -1,0 +1,39 @@
+import { add, approximate } from '#domain/base/count.ts';
+import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/message-search.ts';
+import type { StreamToRead } from '#wire/ops/stream-content.ts';
+import { accountLimits } from '#commands/account/account.ts';
+import type { ReadContext } from '#commands/verification/reader.ts';
+import type { ConsumerReader } from './consumer-reader.ts';
+import { placeConsumer } from './placed-consumer.ts';
+
+/** Up to so many messages are read in another way sooner than a consumer is created. */
+export const fewMessages = 200;
+/** So many consumers must be left to applications, under the limits of the stream and of its account. */
+const spareConsumers = 10;
+
+/**
+ * A temporary consumer on the stream's leader, whose gaps need no confirmation.
+ * `null`: it would not pay, could take something from an application, or is not possible.
+ */
+export async function consumerOnLeader(
+  context: ReadContext,
+  { from, to, filter }: RangeArgs,
+  state: StreamToRead,
+): Promise<ConsumerReader | null> {
+  const { deps, place } = context;
+  if (!state.hasLimitsRetention) return null;
+  if (Math.min(sequencesBefore(add(to, 1), from), approximate(state.messages)) <= fewMessages) return null;
+  const subject = [...(deps.apiPrefix(place.account, place.domain) ?? []), 'CONSUMER', 'CREATE', place.name, '_'];
+  const over = deps.senders.over(place.account, { subject, body: '' });
+  if (deps.senders.refusal({ subject, body: '', ...(over !== null && { over }) }) !== null) return null;
+  const account = await accountLimits(deps, place);
+  if (!account.ok) return null;
+  const tiers = account.value.kind === 'flat' ? [account.value.limits] : [...account.value.tiers.values()];
+  const hasRoom = [state, ...tiers].every(
+    ({ maxConsumers: max }) => max === 'unlimited' || max === 0 || state.consumers + spareConsumers < max,
+  );
+  if (!hasRoom) return null;
+  const server = state.replicas > 1 ? state.leader : null;
+  const placed = await placeConsumer(context, { server, from, filter, maxInactivity: state.maxInactivity });
+  return placed.ok ? placed.value : null;
+}

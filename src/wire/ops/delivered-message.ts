@@ -1,0 +1,87 @@
+import { count, type Count } from '#domain/base/count.ts';
+import { serverMs, type ServerMs } from '#domain/base/time.ts';
+import { lenientText } from '#domain/messages/bodies/utf8.ts';
+import type { MessageHeaders } from '#domain/messages/reading/messages.ts';
+import { readHeaderBlock, type StoredMessage } from './stored-message.ts';
+
+/** A message from a consumer, none of it decoded. */
+export interface Delivery {
+  readonly subject: Uint8Array;
+  /** The ack subject. */
+  readonly reply: Uint8Array;
+  readonly headerBlock: Uint8Array;
+  readonly body: Uint8Array;
+}
+
+const [dot, zero] = [0x2e, 0x30];
+
+/**
+ * Reads the deliveries of one consumer. It stops at the first that does not have the expected number, because a delivery
+ * that was lost on its way would look like a deleted message.
+ */
+export function readDeliveries(deliveries: readonly Delivery[], firstNumber: number): readonly StoredMessage[] {
+  const ack = lenientText(deliveries[0]?.reply ?? new Uint8Array());
+  // `$JS.ACK`, optionally a domain and an account, the stream and the consumer, and 1 for the first attempt.
+  const [prefix] = /^\$JS\.ACK(?:(?:\.[^.]*){2}\.1\.(?=(?:\d+\.){3}\d+$)|(?:\.[^.]*){4}\.1\.)/.exec(ack) ?? [];
+  if (prefix === undefined) return [];
+  const start = new TextEncoder().encode(prefix).length;
+  const messages: StoredMessage[] = [];
+  for (const delivery of deliveries) {
+    const { reply } = delivery;
+    const afterSeq = reply.indexOf(dot, start);
+    const afterNumber = reply.indexOf(dot, afterSeq + 1);
+    if (numberIn(reply, afterSeq + 1, afterNumber) !== firstNumber + messages.length) break;
+    messages.push(new DeliveredMessage(delivery, numberIn(reply, start, afterSeq), afterNumber + 1));
+  }
+  return messages;
+}
+
+/** Reads decimal digits. Making text of them first would take longer than searching a message. */
+export function numberIn(bytes: Uint8Array, from: number, to: number): Count {
+  let value = 0;
+  for (let at = from; at < to; at += 1) value = value * 10 + (bytes[at] ?? 0) - zero;
+  return Number.isSafeInteger(value) ? value : count(BigInt(lenientText(bytes, from, to)));
+}
+
+/** Messages come in the order of their times, so most share their second with the one before. */
+let second = { number: NaN, text: '' };
+
+/** What a search rarely needs is made only on request. Do not copy one by spreading it. */
+class DeliveredMessage implements StoredMessage {
+  readonly headerBlock: Uint8Array;
+  readonly body: Uint8Array;
+  #headers: MessageHeaders | undefined;
+
+  /** @param timeAt where the nanoseconds since 1970 start in the ack subject */
+  constructor(
+    private readonly delivery: Delivery,
+    readonly seq: Count,
+    private readonly timeAt: number,
+  ) {
+    this.headerBlock = delivery.headerBlock;
+    this.body = delivery.body;
+  }
+
+  get subject(): string {
+    return lenientText(this.delivery.subject);
+  }
+
+  get headers(): MessageHeaders {
+    return (this.#headers ??= readHeaderBlock(this.headerBlock));
+  }
+
+  get time(): ServerMs {
+    const { reply } = this.delivery;
+    return serverMs(Number(numberIn(reply, this.timeAt, reply.indexOf(dot, this.timeAt) - 6)));
+  }
+
+  /** As servers write it: in UTC, without trailing zeros. */
+  get timeText(): string {
+    const { reply } = this.delivery;
+    const number = Math.floor(this.time / 1000);
+    if (number !== second.number) second = { number, text: new Date(number * 1000).toISOString().slice(0, 19) };
+    const end = reply.indexOf(dot, this.timeAt);
+    const fraction = lenientText(reply, Math.max(this.timeAt, end - 9), end).padStart(9, '0');
+    return `${second.text}${`.${fraction}`.replace(/\.?0*$/, '')}Z`;
+  }
+}
