@@ -137,9 +137,10 @@ export class Jobs {
     const rest = job.end === null ? job.answeredAt + minResponseInterval - this.#clock.now() : 0;
     if (rest > 0) await sleep(this.#clock, rest, signal);
     if (job.turn && job.revision - after > bulkUpdates) await job.turn();
-    job.answeredAt = this.#clock.now();
     const { revision, end } = job;
     const { report, upTo = revision } = job.report(after);
+    // The rest of a partial report follows at once.
+    if (upTo === revision) job.answeredAt = this.#clock.now();
     return { revision: upTo, report, end: upTo === revision ? end : null };
   }
 

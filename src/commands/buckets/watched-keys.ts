@@ -34,6 +34,7 @@ export class WatchedKeys {
   /** Enough to read a value. */
   readonly #spare: number;
   #updates = 0;
+  #bytes = 0;
   #refusal: OverBudget | null = null;
 
   constructor(
@@ -106,19 +107,24 @@ export class WatchedKeys {
     if (this.#stop.signal.aborted) return;
     const row = keyRowOf(entry);
     const isKnown = this.#rows.delete(row.key);
-    if (!isKnown && this.#rows.size >= maxKeys) {
-      this.#state.cut = true;
+    if (!isKnown && (this.#state.cut || this.#rows.size >= maxKeys || !this.#hasRoom(rowBytes + row.key.length))) {
+      this.#state.cut = this.#refusal === null;
       this.#onFilled();
-    } else if (isKnown || this.#hasRoom(rowBytes + row.key.length)) {
+    } else {
       this.#rows.set(row.key, { row, update: this.#updates + 1 });
       this.#changed();
     }
   }
 
+  /** A list that has most of the room itself is cut. One that others crowd out is refused, and can be read later. */
   #hasRoom(bytes: number): boolean {
-    this.#refusal = this.lease.grow(bytes, this.#spare);
-    if (this.#refusal !== null) this.#end();
-    return this.#refusal === null;
+    const refusal = this.lease.grow(bytes, this.#spare);
+    if (refusal === null) this.#bytes += bytes;
+    else if (this.#rows.size === 0 || 2 * this.#bytes < refusal.limitBytes - this.#spare) {
+      this.#refusal = refusal;
+      this.#end();
+    }
+    return refusal === null;
   }
 
   #changed(): void {

@@ -9,12 +9,10 @@ import type { PipelineDeps } from '#commands/deps.ts';
 import { confirmGaps, gapsAtOnce } from './confirm-gaps.ts';
 import type { ConsumerReader } from './consumer-reader.ts';
 import { consumerOnLeader } from './leader-consumer.ts';
-import { batchBytes, scanLeader, scanReplicas } from './scan-forward.ts';
+import { batchBytes, leaderReadMessages, scanLeader, scanReplicas } from './scan-forward.ts';
 
 /** A replica stores no message while it collects a batch, so this is what a publisher may have to wait for. */
 const directMessages = 2000;
-/** Few enough that progress shows over a slow connection. With a filter, each takes a round trip. */
-const leaderMessages = { all: 513, filtered: 65 } as const;
 
 export interface Batch {
   readonly messages: readonly StoredMessage[];
@@ -97,7 +95,8 @@ export class RangeReader implements BatchReader {
     if (!sure.ok) return sure;
     if (sure.value > 0) return ok({ ...upTo(to, found.slice(0, sure.value)), isFromReplica: true });
     // A replica may lag and a delivery may be lost, so only the leader can say that there are no more messages.
-    const maxMessages = Math.min(left, filter === '' ? leaderMessages.all : leaderMessages.filtered);
+    // With a filter, each message takes a round trip.
+    const maxMessages = Math.min(left, (filter === '' ? 8 : 1) * leaderReadMessages);
     const led = await scanLeader(deps, place, { ...scan, maxMessages }, signal);
     if (!led.ok) return led;
     return ok(led.value.more ? upTo(to, led.value.messages) : { messages: led.value.messages, next: add(to, 1) });

@@ -33,6 +33,8 @@ export interface ScanResult {
 
 /** Maximum body bytes per batch. */
 export const batchBytes = 4 * 1024 * 1024;
+/** Messages per scan of the leader in a long read. Few, so that progress shows even over a slow connection. */
+export const leaderReadMessages = 65;
 /** Requests to the leader at a time. */
 const maxParallel = 64;
 /** A server drops a connection that is 64 MiB behind, and any message may be of the largest size, in base64 (bytes). */

@@ -53,7 +53,7 @@ export interface KeysReport {
   readonly changed: readonly KeyRow[];
   /** All keys that existed at the start have been received. */
   readonly complete: boolean;
-  /** There are more than {@link maxKeys}: the others are left out. */
+  /** There are more than {@link maxKeys}, or than memory allows: the others are left out. */
   readonly cut: boolean;
 }
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
-import { isKeyFilter, maxKeys, type KeyRow } from '#domain/buckets/buckets.ts';
+import { isKeyFilter, type KeyRow } from '#domain/buckets/buckets.ts';
 import { bucketOf } from '#domain/base/bucket-names.ts';
 import { compare } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
@@ -147,7 +147,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
               {describeQueryFailure(t, failure)}
             </p>
           )}
-          {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: maxKeys })}</p>}
+          {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: keys.rows.length })}</p>}
           <DataTable
             name="keys"
             isPartial={!keys.complete || keys.cut}

@@ -4,6 +4,7 @@ import { newestLine } from '#scripts/nats-server/lines.ts';
 import type { AccountQueryRequest } from '#contract/contract.ts';
 import type { KeyEntry } from '#domain/buckets/buckets.ts';
 import type { FetchResult } from '#domain/account/consume.ts';
+import { WatchedKeys } from '#commands/buckets/watched-keys.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { serveCluster, startByFlags } from '#testing/monitored-cluster.ts';
 import { valueOf } from '#testing/nats-home.ts';
@@ -64,4 +65,28 @@ it('keeps large contents within their limits, and off the monitoring connection'
   await ask('stopJob', jobs[0]);
   await expect.poll(start, { timeout: 30_000 }).toMatchObject({ ok: true });
   closing.abort();
+});
+
+it('cuts a list of keys that fills its budget, and refuses one that finds the budget taken', async () => {
+  const { server } = await startByFlags((await ensureNatsServer({ line: newestLine })).path, 1);
+  const { holder } = await serveCluster({ server });
+  const { transport, clock } = holder.session!.modules!.get(ActionsModule).commandDeps();
+  const bucket = await transport.link!.native!.jetstream().views.kv('b');
+  await Promise.all(Array.from({ length: 50 }, (_, n) => bucket.put(`key${n}`, 'x')));
+  const listWith = async (limitBytes: number) => {
+    let grants = 21;
+    const grow = () => (grants-- > 0 ? null : ({ kind: 'overBudget', of: 'account', limitBytes } as const));
+    const lease = { grow, turn: () => Promise.resolve(), release: () => undefined };
+    const list = new WatchedKeys({ transport, place: { api: '$JS.API', bucket: 'b' }, clock }, '>', lease);
+    const left = new AbortController();
+    const followed = list.follow(() => undefined, left.signal);
+    await list.filled;
+    const { changed, cut } = list.report(0).report;
+    left.abort();
+    await followed;
+    return { rows: changed.length, cut, failure: (await list.ended)?.kind };
+  };
+  // 16 MiB are always kept for reading a value.
+  expect(await listWith(16.3 * 2 ** 20)).toEqual({ rows: 20, cut: true, failure: undefined });
+  expect(await listWith(80 * 2 ** 20)).toMatchObject({ cut: false, failure: 'overBudget' });
 });
