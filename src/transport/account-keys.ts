@@ -10,7 +10,7 @@ import { tokens } from './subject.ts';
 import type { Transport } from './transport.ts';
 
 /** One revision of a key, as returned by the client library. */
-export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
+export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'created' | 'value'>;
 
 interface KeyReading {
   readonly clock: Pick<Clock, 'after'>;
@@ -35,7 +35,7 @@ function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, streamN
     purge: (key: string, options: KeyWriteOptions) =>
       write(key, { 'KV-Operation': ['PURGE'], 'Nats-Rollup': ['sub'] }, options),
     /** A view in which {@link standIn} means `filter`. */
-    matching(filter: string): Promise<Pick<KV, 'watch' | 'history'>> {
+    matching(filter: string): Promise<Pick<KV, 'history'>> {
       tokens(filter.replace(/[*>]/g, '_'));
       const codec = { key: { encode: () => filter, decode: same }, value: { encode: same, decode: same } };
       return client.views.kv(bucket, { bindOnly: true, streamName, codec });
@@ -83,42 +83,9 @@ async function keysPlace(native: NatsConnection, place: BucketAddress): Promise<
   return mirror.subject_transforms === undefined ? { api: place.api, bucket: upstream.name } : place;
 }
 
-/** Reports every revision of the matching keys, current ones first, until the signal aborts. Values are omitted. */
-export async function watchKeys(
-  transport: Transport,
-  place: BucketAddress,
-  filter: string,
-  listener: { readonly key: (entry: StoredKey) => void; readonly complete: () => void },
-  { clock, signal }: KeyReading,
-): Promise<Result<null, StoreError>> {
-  let resumeFromRevision = 0;
-  for (;;) {
-    const { link } = transport;
-    const watched = await withKeys(transport, place, async (keys) => {
-      const filling = new AbortController();
-      const complete = () => {
-        filling.abort();
-        listener.complete();
-      };
-      const options = { key: standIn, headers_only: true, initializedFn: complete, resumeFromRevision };
-      const view = await keys.matching(filter);
-      const watch = await view.watch(options);
-      onAbort(signal, () => watch.stop());
-      onAbort(filling.signal, onAllDelivered(watch, clock, complete));
-      try {
-        for await (const entry of watch) {
-          resumeFromRevision = entry.revision + 1;
-          listener.key(entry);
-        }
-      } finally {
-        filling.abort();
-      }
-      if (!signal.aborted) throw new Error('the watch ended');
-      return null;
-    });
-    // After a renewal of the credentials, the watch goes on over the new link.
-    if (signal.aborted || transport.state !== 'live' || transport.link === link) return watched;
-  }
+/** What the subjects of a bucket's keys begin with. */
+export function keyPrefix(transport: Transport, place: BucketAddress): Promise<Result<string, StoreError>> {
+  return runStoreOperation(transport, 'read', async (native) => `$KV.${(await keysPlace(native, place)).bucket}.`);
 }
 
 /** Calls `take` with all retained revisions of a key, oldest first. */
@@ -137,19 +104,6 @@ export async function keyHistory(
   } finally {
     for (const forget of listeners) forget();
   }
-}
-
-/**
- * The operation that produced a revision. When a limit removes the last value, the server leaves a marker with the
- * reason (2.11+, ADR-43), which the library mistakes for an empty value. An unknown operation is client-defined and has
- * a value.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L694
- */
-export function operationOf(entry: StoredKey): StoredKey['operation'] {
-  const reason = headerOf(entry, 'Nats-Marker-Reason');
-  if (reason !== '') return reason === 'Remove' ? 'DEL' : 'PURGE';
-  const { operation } = entry;
-  return operation === 'DEL' || operation === 'PURGE' ? operation : 'PUT';
 }
 
 export function headerOf(entry: StoredKey, name: string): string {

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { MsgHdrsImpl, NatsError } from 'nats.ws';
+import { NatsError } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
 import { fakeClock } from '#testing/fakes/fake-clock.ts';
 import { FakeLink } from '#testing/fakes/fake-link.ts';
 import { getObject } from './account-download.ts';
-import { keyHistory, operationOf, withKeys, writeKeys, type StoredKey } from './account-keys.ts';
+import { keyHistory, withKeys, writeKeys, type StoredKey } from './account-keys.ts';
 import { putObject } from './account-objects.ts';
 import type { Transport } from './transport.ts';
 
@@ -89,27 +89,6 @@ describe('a bucket operation', () => {
 });
 
 describe('a key revision', () => {
-  const entry = (operation: string, reason?: string) => {
-    const headers = new MsgHdrsImpl();
-    if (reason !== undefined) headers.set('Nats-Marker-Reason', reason);
-    return { operation, sm: { headers } } as unknown as StoredKey;
-  };
-
-  it('is a put, delete or purge, including removals by the server at a limit', () => {
-    expect(['PUT', 'DEL', 'PURGE'].map((word) => operationOf(entry(word)))).toEqual(['PUT', 'DEL', 'PURGE']);
-    expect(['MaxAge', 'Purge', 'Remove'].map((reason) => operationOf(entry('PUT', reason)))).toEqual([
-      'PURGE',
-      'PURGE',
-      'DEL',
-    ]);
-  });
-
-  it('counts as a put if its operation is unknown', () => {
-    expect(operationOf(entry('__proto__'))).toBe('PUT');
-    expect(operationOf({ operation: 'PUT', sm: { headers: undefined } } as unknown as StoredKey)).toBe('PUT');
-    expect(operationOf({ operation: 'DEL' } as StoredKey)).toBe('DEL');
-  });
-
   it('appears in the history in order of arrival', async () => {
     const states = [{ revision: 1 }, { revision: 2 }];
     const keys = {

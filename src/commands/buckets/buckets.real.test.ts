@@ -163,6 +163,25 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     });
   });
 
+  it('lists every key of a long list, and goes on if its consumer is deleted', async () => {
+    await api('STREAM.CREATE.KV_many', { name: 'KV_many', subjects: ['$KV.many.>'], max_msgs_per_subject: 2 });
+    const names = Array.from({ length: 3000 }, (_, at) => `key.${at}`);
+    const put = (key: string) => outside.jetstream().publish(`$KV.many.${key}`, 'x', retryingPublishOptions);
+    await put('key.0');
+    for (const key of [...names, ...names]) outside.publish(`$KV.many.${key}`, 'x');
+    await put('key.0');
+    const { value } = await client();
+    const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_many'), filter: '>' } });
+    expect((await allRows(value, job)).map(({ key }) => key).sort()).toEqual(names.toSorted());
+    const manager = await outside.jetstreamManager();
+    for (const { name } of await manager.consumers.list('KV_many').next())
+      await manager.consumers.delete('KV_many', name);
+    await put('later');
+    await follow(value, job, (news) => rowsOf(news).some(({ key }) => key === 'later'));
+    await value('stopJob', job);
+    await expect.poll(() => manager.consumers.list('KV_many').next()).toEqual([]);
+  });
+
   (isAtLeast(line, 2, 11) ? it : () => undefined)(
     'a key that a limit has taken away is gone, and not an empty value',
     async () => {

@@ -5,13 +5,14 @@ import { isKey, type KeyEntry } from '#domain/buckets/buckets.ts';
 import type { KeyArgs, KeyWriteArgs } from '#domain/account/client-queries.ts';
 import { subjectOfKey } from '#domain/base/bucket-names.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
 import { headerValue } from '#domain/failures/copy-headers.ts';
 import { err, ok } from '#lib/result.ts';
 import { headerOf, keyHistory as readHistory, withKeys, type StoredKey } from '#transport/account-keys.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { checkAcks } from '#commands/plan-facts.ts';
 import { admitWrite } from './admit-write.ts';
-import { keyRowOf } from './watched-keys.ts';
+import { operationOf } from './watch-keys.ts';
 import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
@@ -51,7 +52,10 @@ class BoundedHistory {
       this.#firstKept += 1;
     }
     const ttl = headerOf(entry, 'Nats-TTL');
-    this.entries.push({ ...keyRowOf(entry), value: entry.value, ...(ttl !== '' && { ttl }) });
+    const { key, revision, created, value } = entry;
+    const operation = operationOf((name) => headerOf(entry, name));
+    const row = { key, revision, operation, at: serverMs(created.getTime()), size: value.length };
+    this.entries.push({ ...row, value, ...(ttl !== '' && { ttl }) });
   }
 }
 

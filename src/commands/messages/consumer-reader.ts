@@ -1,66 +1,117 @@
-import { add, type Count } from '#domain/base/count.ts';
-import { sequencesBefore } from '#domain/messages/reading/message-search.ts';
+import type { Count } from '#domain/base/count.ts';
+import type { ServerName, StreamAddress } from '#domain/base/ids.ts';
+import type { DurationMs } from '#domain/base/time.ts';
+import { readerPrefix } from '#domain/cluster/verification/readers.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { randomId } from '#lib/random-id.ts';
 import { err, ok } from '#lib/result.ts';
 import { readDeliveries, type Delivery } from '#wire/ops/delivered-message.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
+import { placedConsumerReply, type PlacedConsumer } from '#wire/ops/verification.ts';
+import type { PipelineDeps } from '#commands/deps.ts';
 import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
-import { hindranceOf, type ReadContext, type Tried } from '#commands/verification/reader.ts';
 import { ReadWindow } from './read-window.ts';
 
-const batchMessages = 4000;
+const batchMessages = 2000;
+/** With the largest headers, so many stay below the 64 MiB at which a server drops a connection. */
+const batchHeaders = 800;
+/** How long one request waits for a new message (ms). */
+const maxWait: DurationMs = 10_000;
+const silent = err({ kind: 'silent' } as const);
 
-/** Reads a stream in batches through a temporary consumer, which acknowledges nothing. */
+export interface ReadContext {
+  readonly deps: PipelineDeps;
+  readonly place: StreamAddress;
+  readonly signal: AbortSignal;
+}
+
+/** `lastPerSubject` is only for consumers of headers. */
+type Start = Count | 'lastPerSubject';
+type Messages = Queried<readonly StoredMessage[]>;
+
+/** Reads one replica in batches, through a temporary consumer that acknowledges nothing. One request at a time. */
 export class ConsumerReader {
-  readonly #consumer: ReturnType<typeof temporaryConsumer>;
-  readonly #window = new ReadWindow();
-  #delivered = 0;
-  /** Why nothing more can be read. */
-  #end: Awaited<Tried<readonly []>> | null = null;
+  /** Whose replica it reads. The servers choose that at random. */
+  readonly server: ServerName | null;
+  /** The last batch has reached the end of the replica. */
+  isAtEnd = false;
+  delivered = 0;
+  readonly #maxBatch: number;
+  /** `null`: batches are limited by their count alone. */
+  readonly #window: ReadWindow | null;
+  #isBroken = false;
 
-  /** @param maxBatch the consumer's limit, or 0 */
-  constructor(
-    private readonly context: ReadContext,
-    name: string,
-    private readonly maxBatch: number,
-  ) {
-    this.#consumer = temporaryConsumer(context.deps, context.place, name);
+  /** The caller deletes it. Servers refuse it where reading would remove messages. */
+  static async create(context: ReadContext, start: Start, settings: JsonObject): Queried<ConsumerReader> {
+    // Short, because every delivery carries it.
+    const consumer = temporaryConsumer(context.deps, context.place, readerPrefix + randomId().slice(0, 6));
+    const config = {
+      description: 'Conclave is reading this stream',
+      ...(start === 'lastPerSubject'
+        ? { deliver_policy: 'last_per_subject' }
+        : { deliver_policy: 'by_start_sequence', opt_start_seq: start }),
+      ack_policy: 'none',
+      num_replicas: 1,
+      mem_storage: true,
+      ...settings,
+    };
+    const created = await consumer.create(config, placedConsumerReply);
+    if (created.ok) return ok(new ConsumerReader(context, consumer, created.value, start));
+    // A request without a response may have created it.
+    await consumer.delete();
+    return created;
   }
 
-  /**
-   * The next messages, or none at the end of the replica. The range only sizes the batch, which may go beyond it.
-   * One call at a time: its request is on its way when it returns.
-   */
-  async next(from: Count, to: Count): Tried<readonly StoredMessage[]> {
-    if (this.#end !== null) return this.#end;
+  private constructor(
+    private readonly context: ReadContext,
+    private readonly consumer: ReturnType<typeof temporaryConsumer>,
+    { server, maxBatch }: PlacedConsumer,
+    start: Start,
+  ) {
+    this.server = server;
+    // A consumer of the last of each subject drops the message that no longer fits the `max_bytes` of a pull.
+    // https://github.com/nats-io/nats-server/blob/v2.15.4/server/consumer.go#L5690
+    this.#window = start === 'lastPerSubject' ? null : new ReadWindow();
+    this.#maxBatch = Math.min(this.#window ? batchMessages : batchHeaders, maxBatch || Infinity);
+  }
+
+  /** The next messages, or none at the end of the replica. */
+  next(maxMessages = Infinity): Messages {
+    return this.#pull(Math.min(this.#maxBatch, maxMessages), 0);
+  }
+
+  /** One message as soon as there is one, or none after a while. */
+  waitForNext(): Messages {
+    return this.#pull(1, maxWait);
+  }
+
+  delete(): Queried<unknown> {
+    return this.consumer.delete();
+  }
+
+  async #pull(batch: number, expiresMs: DurationMs): Messages {
+    if (this.#isBroken) return silent;
     const { deps, place, signal } = this.context;
-    const batch = Math.min(batchMessages, this.maxBatch || Infinity, sequencesBefore(add(to, 1), from));
     const deliveries: Delivery[] = [];
     const take = (delivery: Delivery) => void deliveries.push(delivery);
     const sentAt = deps.clock.now();
-    const limit = batch > 1 && { maxBytes: this.#window.bytes };
-    const pulled = await this.#consumer.pull({ batch, expiresMs: 0, ...limit, take }, signal);
-    if (!pulled.ok) return err(hindranceOf(pulled.error));
+    const limit = batch > 1 && this.#window && { maxBytes: this.#window.bytes };
+    const pulled = await this.consumer.pull({ batch, expiresMs, ...limit, take }, signal);
+    if (!pulled.ok) return pulled;
     const { end, bytes } = pulled.value;
     const status = end.kind === 'status' ? end : null;
-    if (batch > 1 && deliveries.length === 0 && status?.text.includes('MaxBytes')) return this.next(from, from);
+    if (batch > 1 && deliveries.length === 0 && status?.text.includes('MaxBytes')) return this.#pull(1, 0);
     // An import without `response_type: stream` lets only the first reply through.
     if (end.kind === 'silent' && deliveries.length === 1 && deps.senders.own(place.account) === null)
       return err({ kind: 'noAccess' });
-    this.#window.fitTo(bytes, deps.clock.now() - sentAt);
-    const messages = readDeliveries(deliveries, this.#delivered + 1);
-    this.#delivered += messages.length;
+    this.#window?.fitTo(bytes, deps.clock.now() - sentAt);
+    const messages = readDeliveries(deliveries, this.delivered + 1);
+    this.delivered += messages.length;
     const isWhole = messages.length === deliveries.length;
     const hasMore = end.kind === 'complete' || (status?.code === 409 && messages.length > 0);
-    if (isWhole && (status?.code === 404 || status?.code === 408)) this.#end = ok([]);
-    else if (!isWhole || !hasMore) this.#end = err({ kind: 'noResponse' });
-    return messages.length === 0 && this.#end !== null ? this.#end : ok(messages);
-  }
-
-  get hasDelivered(): boolean {
-    return this.#delivered > 0;
-  }
-
-  delete(): ReturnType<ReturnType<typeof temporaryConsumer>['delete']> {
-    return this.#consumer.delete();
+    this.isAtEnd = isWhole && (status?.code === 404 || status?.code === 408);
+    this.#isBroken = !isWhole || !(hasMore || this.isAtEnd);
+    return messages.length === 0 && this.#isBroken ? silent : ok(messages);
   }
 }

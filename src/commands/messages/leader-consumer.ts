@@ -2,8 +2,7 @@ import { add, approximate } from '#domain/base/count.ts';
 import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/message-search.ts';
 import type { StreamToRead } from '#wire/ops/stream-content.ts';
 import { accountLimits } from '#commands/account/account.ts';
-import type { ReadContext } from '#commands/verification/reader.ts';
-import type { ConsumerReader } from './consumer-reader.ts';
+import type { ConsumerReader, ReadContext } from './consumer-reader.ts';
 import { placeConsumer } from './placed-consumer.ts';
 
 /** Up to so many messages are read in another way sooner than a consumer is created. */

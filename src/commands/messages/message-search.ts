@@ -16,6 +16,9 @@ import { readRange } from './read-range.ts';
 
 type TextFinder = (text: string) => Excerpt | null;
 
+const noHeaders: MessageHeaders = { kind: 'read', fields: [] };
+const longest = (texts: readonly string[]) => texts.reduce((one, other) => (other.length > one.length ? other : one));
+
 /** One step of a search for a text in bodies and headers, or for a field with a value. */
 export async function messageSearch(
   deps: PipelineDeps,
@@ -26,18 +29,24 @@ export async function messageSearch(
   const { sought, wanted } = args;
   const found = { matches: new Array<MessageListItem>(), misfits: 0, unopened: 0 };
   const look = sought.kind === 'text' ? textLooker(textFinder(sought)) : fieldFinder(sought);
+  // Only the blanks after a colon can differ between a header as it is stored and as it is searched.
+  const word = sought.kind === 'text' ? longest(sought.text.split(/(?<=^|:) /)) : null;
+  const mayMatch = word === null ? () => null : textFinder({ text: word, matchCase: false });
 
-  const search = (message: StoredMessage, opened: DecompressedBody | null) => {
-    const match = look(opened?.kind === 'opened' ? opened.bytes : message.body, message.headers);
+  const search = (message: StoredMessage, headers: MessageHeaders, opened: DecompressedBody | null) => {
+    const match = look(opened?.kind === 'opened' ? opened.bytes : message.body, headers);
     if (match) found.matches.push({ ...listItemOf(message), ...(match !== true && { match }) });
     else if (opened !== null && !(opened.kind === 'opened' && opened.whole)) found.unopened += 1;
     else if (match === null) found.misfits += 1;
     return found.matches.length < wanted;
   };
   const take = (message: StoredMessage) => {
-    const encoding = encodingOf(message.headers);
-    if (detectCompression(message.body, encoding) === null) return search(message, null);
-    return decompressBody(message.body, encoding).then((opened) => search(message, opened));
+    // Parsing headers takes as long as searching a body, and most do not matter.
+    const block = lenientText(message.headerBlock);
+    const headers = mayMatch(block) || /content-encoding/i.test(block) ? message.headers : noHeaders;
+    const encoding = encodingOf(headers);
+    if (detectCompression(message.body, encoding) === null) return search(message, headers, null);
+    return decompressBody(message.body, encoding).then((opened) => search(message, headers, opened));
   };
 
   const step = await readRange(deps, args, { asker, signal, take });
@@ -56,7 +65,7 @@ function textLooker(find: TextFinder) {
     const text = lenientText(body);
     const match = find(text) ?? findInHeaders(find, headers);
     if (match !== null) return match;
-    const start = text.slice(0, 256);
+    const start = text.slice(0, 128);
     return isReadable(start) && !start.includes('\ufffd') ? false : null;
   };
 }

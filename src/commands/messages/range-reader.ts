@@ -71,20 +71,20 @@ export class RangeReader implements BatchReader {
     const { to, filter } = range;
     const { signal } = this.#closed;
     const place = this.#place;
+    const left = sequencesBefore(add(to, 1), from);
     if (this.#consumer === null && this.#wantsConsumer) {
       this.#consumer = await consumerOnLeader({ deps, place, signal }, { ...range, from }, state);
       this.#wantsConsumer = false;
     }
     if (this.#consumer !== null) {
-      const pulled = await this.#consumer.next(from, to);
+      const pulled = await this.#consumer.next(left);
       if (pulled.ok && pulled.value.length > 0) return ok(upTo(to, pulled.value));
       // One that has worked is replaced after the next batch, which shows whether the stream can be read at all.
-      this.#wantsConsumer = !pulled.ok && this.#consumer.hasDelivered;
+      this.#wantsConsumer = !pulled.ok && this.#consumer.delivered > 0;
       void this.#consumer.delete();
       this.#consumer = null;
     }
     if (signal.aborted) return err({ kind: 'aborted' });
-    const left = sequencesBefore(add(to, 1), from);
     const scan = { from, upTo: to, filter, maxMessages: Math.min(left, batchFor(state, filter)), maxBytes: batchBytes };
     const direct = state.allowDirect ? await scanReplicas(deps, place, scan) : null;
     if (direct?.ok === false) return direct;

@@ -55,6 +55,7 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
         expect(await search('10', `${name}.ten.*`)).toEqual({ matches: [10, 110], read: 11 });
         // The publisher's header is found, and none that a direct get adds.
         expect((await search('Nats-Sequence: 9')).matches).toEqual([20]);
+        expect((await search(': 8')).matches).toEqual([20]);
         expect((await search('Nats-Subject')).matches).toEqual([]);
         const saved = await ask(page, 'messageLines', { ...range, only: [5, 20] });
         expect(JSON.parse(Buffer.concat(saved.lines).toString())).toMatchObject({
@@ -125,7 +126,7 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
     const page = await pageOf('connection');
     const found: Count[] = [];
     for (let from: Count = 1; from <= range.to;) {
-      const step = await ask(page, 'messageSearch', { ...range, from, sought: textual('x'), wanted: 400 });
+      const step: SearchStep = await ask(page, 'messageSearch', { ...range, from, sought: textual('x'), wanted: 400 });
       found.push(...step.matches.map(({ seq }) => seq));
       from = step.next;
       const { consumers } = (await askAccount('$JS.API.CONSUMER.NAMES.LOSES')) as { consumers: string[] | null };

@@ -2,6 +2,7 @@ import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
+import type { ReadContext } from '#commands/messages/consumer-reader.ts';
 import { batchBytes, scanLeader } from '#commands/messages/scan-forward.ts';
 import { digested } from './digest.ts';
 import {
@@ -10,7 +11,6 @@ import {
   maxFailures,
   mayPass,
   pauseAfterFailure,
-  type ReadContext,
   type ReplicaReader,
   type Tried,
 } from './reader.ts';

@@ -1,21 +1,15 @@
 import type { AccountQueryError } from '#domain/account/queries.ts';
-import type { ServerName, StreamAddress } from '#domain/base/ids.ts';
+import type { ServerName } from '#domain/base/ids.ts';
 import type { ServerMs } from '#domain/base/time.ts';
 import type { VerificationError } from '#domain/runs/verification.ts';
 import { isPassing } from '#collect/jetstream/errors.ts';
 import { err, type Result } from '#lib/result.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
 import { replicatedStreamReply, type ReplicatedStream } from '#wire/ops/verification.ts';
-import type { PipelineDeps } from '#commands/deps.ts';
+import type { ReadContext } from '#commands/messages/consumer-reader.ts';
 import { streamClient } from '#commands/stream-client.ts';
 
 export type Tried<Value> = Promise<Result<Value, VerificationError>>;
-
-export interface ReadContext {
-  readonly deps: PipelineDeps;
-  readonly place: StreamAddress;
-  readonly signal: AbortSignal;
-}
 
 export interface DigestedMessage {
   readonly seq: number;

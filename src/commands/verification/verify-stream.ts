@@ -7,10 +7,11 @@ import { err, ok } from '#lib/result.ts';
 import { sleep, waitUntil } from '#lib/waiting.ts';
 import type { ReplicatedStream } from '#wire/ops/verification.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
+import type { ReadContext } from '#commands/messages/consumer-reader.ts';
 import { compareReplicas, type ComparedReplicas } from './compare-replicas.ts';
 import { consumerReader } from './replica-reader.ts';
 import { leaderReader, makeLeader, type StepDown } from './leader-reader.ts';
-import { askLeader, type ReadContext, type Tried } from './reader.ts';
+import { askLeader, type Tried } from './reader.ts';
 
 export interface VerifyOrder {
   readonly stream: StreamKey;

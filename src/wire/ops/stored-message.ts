@@ -42,33 +42,27 @@ const none = new Uint8Array();
  */
 export function readHeaderBlock(block: Uint8Array): MessageHeaders {
   if (block.length === 0) return { kind: 'read', fields: [] };
-  const unreadable = { kind: 'unreadable', block } as const;
   const text = textOf(block);
-  if (text === null) return unreadable;
-  const [first = '', ...lines] = text.split('\r\n');
-  // The block ends with an empty line, which splits into two empty parts.
-  if (!first.startsWith('NATS/1.0') || lines.pop() !== '' || lines.pop() !== '') return unreadable;
+  if (text === null || !text.startsWith('NATS/1.0') || !text.endsWith('\r\n\r\n')) return { kind: 'unreadable', block };
   const read: (readonly [string, string])[] = [];
-  for (const line of lines) {
-    const colon = line.indexOf(':');
-    if (colon <= 0) return unreadable;
-    read.push([line.slice(0, colon), trimSpaces(line.slice(colon + 1))]);
+  for (let at = text.indexOf('\r\n') + 2; at < text.length - 2;) {
+    const colon = text.indexOf(':', at);
+    const end = text.indexOf('\r\n', at);
+    if (colon <= at || colon > end) return { kind: 'unreadable', block };
+    read.push([text.slice(at, colon), withoutBlanks(text, colon + 1, end)]);
+    at = end + 2;
   }
   return { kind: 'read', fields: read };
 }
 
-/**
- * Trims spaces and tabs. No regex: one anchored at the end retries at every space, which takes minutes on a long run of
- * them.
- */
-function trimSpaces(text: string): string {
-  const isBlank = (at: number) => text[at] === ' ' || text[at] === '\t';
-  let start = 0;
-  let end = text.length;
-  while (start < end && isBlank(start)) start += 1;
-  while (end > start && isBlank(end - 1)) end -= 1;
+/** No regex: one anchored at the end retries at every space, which takes minutes on a long run of them. */
+function withoutBlanks(text: string, start: number, end: number): string {
+  while (start < end && isBlank(text[start])) start += 1;
+  while (end > start && isBlank(text[end - 1])) end -= 1;
   return text.slice(start, end);
 }
+
+const isBlank = (character: string | undefined) => character === ' ' || character === '\t';
 
 /** Never truncated, because the subject is used in follow-up requests. */
 function wholeText(value: unknown): string {

@@ -39,7 +39,7 @@ const maxControlShare = 0.1;
 
 /** Whether this is human-readable text rather than binary data that happens to be valid UTF-8. */
 export function isReadable(text: string): boolean {
-  if (!/\p{Cc}/u.test(text)) return true;
+  if (!/[^ -~\xa0-\uffff]/.test(text)) return true;
   if (text.includes('\u0000')) return false;
   const start = text.slice(0, 4096);
   const controls = start.match(/[\p{Cc}]/gu)?.filter((character) => !/\s/.test(character)).length ?? 0;

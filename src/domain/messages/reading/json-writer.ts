@@ -1,5 +1,5 @@
 const [space, quote, backslash, tilde] = [0x20, 0x22, 0x5c, 0x7e];
-const pieceBytes = 64 * 1024;
+const pieceBytes = 256 * 1024;
 /** JavaScript's own functions are faster for a text that is longer than this. */
 const shortLength = 256;
 const encoder = new TextEncoder();
@@ -52,6 +52,16 @@ export class JsonWriter {
     return this;
   }
 
+  /** Adds bytes as a string, if all are printable ASCII or blanks. That takes a third of the time of making text of them. */
+  ascii(key: string, bytes: Uint8Array): boolean {
+    const maxBytes = key.length + 2 * bytes.length + 2;
+    if (maxBytes > pieceBytes) return false;
+    const start = this.#roomFor(maxBytes);
+    const end = copyEscaped(bytes, this.#open, this.raw(key).#at);
+    this.#at = end ?? start;
+    return end !== null;
+  }
+
   #encode(json: string): this {
     const maxBytes = 3 * json.length;
     const at = this.#roomFor(maxBytes);
@@ -71,6 +81,30 @@ export class JsonWriter {
     this.#pieces.push(piece);
     this.#closedBytes += piece.length;
   }
+}
+
+/** For each byte: 0 if it stands for itself, what follows the backslash if it has a short escape, and otherwise 1. */
+const escapes = Uint8Array.from({ length: 256 }, (_, byte) => {
+  const at = '"\\\n\r\t'.indexOf(String.fromCharCode(byte));
+  return at < 0 ? Number(byte < space || byte > tilde) : '"\\nrt'.charCodeAt(at);
+});
+
+/** Returns where the string ends, or `null` at a byte that needs more than a short escape. */
+function copyEscaped(bytes: Uint8Array, to: Uint8Array, at: number): number | null {
+  const [table, { length }] = [escapes, bytes];
+  to[at++] = quote;
+  for (let index = 0; index < length; index += 1) {
+    const byte = bytes[index] ?? 0;
+    const escaped = table[byte] ?? 0;
+    if (escaped === 0) to[at++] = byte;
+    else if (escaped === 1) return null;
+    else {
+      to[at++] = backslash;
+      to[at++] = escaped;
+    }
+  }
+  to[at++] = quote;
+  return at;
 }
 
 /** Some readers also split lines at these three characters. */

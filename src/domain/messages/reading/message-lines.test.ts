@@ -23,6 +23,14 @@ it('keeps a large sequence, nanoseconds, repeated headers and every character, o
   expect(JSON.parse(line)).toEqual({ seq: '9223372036854775809', time: timeText, subject: 'a', headers, body });
 });
 
+it('writes a body with any byte as JSON itself would, or else in base64', () => {
+  for (let byte = 0; byte < 256; byte += 1) {
+    const body = Buffer.from(`a longer text "\\${String.fromCharCode(byte)}`, 'latin1');
+    const expected = byte === 0 || byte > 127 ? { body_base64: body.toString('base64') } : { body: body.toString() };
+    expect(lineOf(body)).toContain(`"headers":[],${JSON.stringify(expected).slice(1)}\n`);
+  }
+});
+
 it.each(['NATS/1.0\r\nA:1 \r\n\r\n', 'NATS/1.0 503\r\n\r\n', 'garbage'])(
   'keeps the bytes of the headers %j',
   (block) => {

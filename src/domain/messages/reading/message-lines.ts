@@ -2,7 +2,7 @@ import { compare, subtract, type Count } from '#domain/base/count.ts';
 import { isReadable, textOf } from '#domain/messages/bodies/utf8.ts';
 import { oneLineJson, type JsonWriter } from './json-writer.ts';
 import type { RangeProgress } from './message-search.ts';
-import type { MessageHeaders, SequenceRange, StreamMessage } from './messages.ts';
+import { fieldsOf, type MessageHeaders, type SequenceRange, type StreamMessage } from './messages.ts';
 
 export const maxSavedBytes = 1024 * 1024 * 1024;
 
@@ -10,19 +10,27 @@ export const maxSavedBytes = 1024 * 1024 * 1024;
 export function writeMessageLine(lines: JsonWriter, message: Omit<StreamMessage, 'opened'>): void {
   const { seq, timeText, subject, headers, headerBlock, body } = message;
   lines.raw('{"seq":"').raw(String(seq)).raw('","time":').string(timeText);
-  lines.raw(',"subject":').string(subject).raw(headersIn(headers, headerBlock));
-  const text = textOf(body);
-  if (text !== null && isReadable(text)) lines.raw(',"body":').string(text);
-  else lines.raw(',"body_base64":').string(body.toBase64());
+  lines.raw(',"subject":').string(subject);
+  writeHeaders(lines, headers, headerBlock);
+  if (!lines.ascii(',"body":', body)) {
+    const text = textOf(body);
+    if (text !== null && isReadable(text)) lines.raw(',"body":').string(text);
+    else lines.raw(',"body_base64":').string(body.toBase64());
+  }
   lines.raw('}\n');
 }
 
-function headersIn(headers: MessageHeaders, block: Uint8Array): string {
-  const fields = headers.kind === 'read' ? headers.fields : [];
-  if (fields.length === 0 && block.length === 0) return ',"headers":[]';
-  const usualBlock = `NATS/1.0\r\n${fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
-  const isUsual = fields.length > 0 && textOf(block) === usualBlock;
-  return `,"headers":${oneLineJson(fields)}${isUsual ? '' : `,"headers_base64":"${block.toBase64()}"`}`;
+function writeHeaders(lines: JsonWriter, headers: MessageHeaders, block: Uint8Array): void {
+  let usualBlock = '';
+  lines.raw(',"headers":[');
+  for (const [name, value] of fieldsOf(headers)) {
+    lines.raw(usualBlock === '' ? '[' : ',[');
+    lines.string(name).raw(',').string(value).raw(']');
+    usualBlock += `${name}: ${value}\r\n`;
+  }
+  lines.raw(']');
+  const isUsual = block.length === 0 || (usualBlock !== '' && textOf(block) === `NATS/1.0\r\n${usualBlock}\r\n`);
+  if (!isUsual) lines.raw(',"headers_base64":').string(block.toBase64());
 }
 
 /** What a file was meant to contain. */
