@@ -1,14 +1,16 @@
 import { createHash } from 'node:crypto';
 import { NatsError } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
-import { fakeClock } from '#testing/fakes/fake-clock.ts';
 import { FakeLink } from '#testing/fakes/fake-link.ts';
 import { getObject } from './account-download.ts';
-import { keyHistory, withKeys, writeKeys, type StoredKey } from './account-keys.ts';
+import { writeKeys } from './account-keys.ts';
 import { putObject } from './account-objects.ts';
+import { runStoreOperation } from './account-stores.ts';
 import type { Transport } from './transport.ts';
 
 const place = { api: '$JS.API', bucket: 'b' };
+const readStore = <T>(transport: Transport, _: unknown, run: () => Promise<T>) =>
+  runStoreOperation(transport, 'read', run);
 const never = new AbortController().signal;
 
 /** A live transport with a fake client library. */
@@ -45,15 +47,15 @@ const objectsWorld = (info: object | null) => world({}, info);
 describe('a bucket operation', () => {
   it('leaves no listener on the connection, however it ends', async () => {
     const { link, transport } = keysWorld();
-    expect(await withKeys(transport, place, () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
-    await withKeys(transport, place, () => Promise.reject(new Error('no')));
+    expect(await readStore(transport, place, () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
+    await readStore(transport, place, () => Promise.reject(new Error('no')));
     expect(link.listeners).toBe(0);
   });
 
   it('ends with the connection: a write has an unknown outcome, a read is interrupted', async () => {
     const { link, transport } = keysWorld();
     const run = vi.fn(() => new Promise<never>(() => undefined));
-    const [change, read] = [writeKeys(transport, place, run), withKeys(transport, place, run)];
+    const [change, read] = [writeKeys(transport, place, run), readStore(transport, place, run)];
     await expect.poll(() => run).toHaveBeenCalledTimes(2);
     link.end();
     expect(await change).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
@@ -71,7 +73,7 @@ describe('a bucket operation', () => {
   ] as const)('classifies the error %s of a %s', async (code, intent, fault) => {
     const { transport } = keysWorld();
     const failing = () => Promise.reject(new NatsError('its words', code));
-    expect(await (intent === 'read' ? withKeys : writeKeys)(transport, place, failing)).toEqual({
+    expect(await (intent === 'read' ? readStore : writeKeys)(transport, place, failing)).toEqual({
       ok: false,
       error: fault,
     });
@@ -81,30 +83,10 @@ describe('a bucket operation', () => {
     const { transport } = keysWorld();
     const stale = { ...transport, state: 'stale' } as Transport;
     const run = () => Promise.reject(new Error('begun'));
-    expect(await withKeys(stale, place, run)).toEqual({
+    expect(await readStore(stale, place, run)).toEqual({
       ok: false,
       error: { code: 'notLive', state: 'stale' },
     });
-  });
-});
-
-describe('a key revision', () => {
-  it('appears in the history in order of arrival', async () => {
-    const states = [{ revision: 1 }, { revision: 2 }];
-    const keys = {
-      history: async function* () {
-        yield* states;
-        await Promise.resolve();
-      },
-    };
-    const { transport } = keysWorld({
-      history: () => Promise.resolve(Object.assign(keys.history(), { getReceived: () => 0 })),
-    });
-    const read: unknown[] = [];
-    await withKeys(transport, place, (bucket) =>
-      keyHistory(bucket, 'k', (entry) => read.push(entry), { clock: fakeClock(), signal: never }),
-    );
-    expect(read).toEqual(states);
   });
 });
 

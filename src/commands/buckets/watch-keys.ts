@@ -47,7 +47,11 @@ export async function watchKeys(
       if (!isAtEnd) ahead = reader.next();
       // Lets the request leave, so that the server reads on meanwhile.
       await Promise.resolve();
-      for (const message of read.value) listener.key(rowOf(message, prefix.value));
+      for (const message of read.value) {
+        // The server adds its own after any that the publisher has written.
+        const size = Number(headerValue(message, 'Nats-Msg-Size') ?? NaN);
+        listener.key(keyRowOf(message, message.subject.slice(prefix.value.length), size));
+      }
       last = read.value.at(-1)?.seq ?? last;
       if (!isAtEnd) continue;
       if (!isComplete) listener.complete();
@@ -68,18 +72,9 @@ export async function watchKeys(
   }
 }
 
-function rowOf(message: StoredMessage, prefix: string): KeyRow {
-  const { subject, seq, time, headers } = message;
+export function keyRowOf({ seq, time, headers }: StoredMessage, key: string, size: number): KeyRow {
   const operation = operationOf((name) => fieldsOf(headers).find(([one]) => one === name)?.[1] ?? '');
-  // The server adds its own after any that the publisher has written.
-  const size = headerValue(message, 'Nats-Msg-Size');
-  return {
-    key: subject.slice(prefix.length),
-    revision: seq,
-    operation,
-    at: time,
-    size: size === null ? null : Number(size),
-  };
+  return { key, revision: seq, operation, at: time, size: Number.isNaN(size) ? null : size };
 }
 
 /**
