@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
+import { withoutArgumentReaders } from './scripts/setup/argument-readers.ts';
 import { buildName } from './scripts/setup/build.ts';
 import { licensePlugins } from './scripts/setup/licenses.ts';
 import { sdkPlugin } from './scripts/setup/sdk.ts';
@@ -53,14 +54,23 @@ const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 export default defineConfig({
   // Relative, so that the files work under any path.
   base: './',
-  plugins: [react(), tailwindcss(), policy, compileAtOnce(), licenses.collect(), licenses.write, sdkPlugin],
+  plugins: [
+    react(),
+    tailwindcss(),
+    withoutArgumentReaders(),
+    policy,
+    compileAtOnce(),
+    licenses.collect(),
+    licenses.write,
+    sdkPlugin,
+  ],
   define: {
     __BUILD__: JSON.stringify(buildName()),
   },
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {
     format: 'es',
-    plugins: () => [licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
+    plugins: () => [withoutArgumentReaders(), licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
     rolldownOptions: {
       optimization: { inlineConst: true },
       // Unlike a document's scripts, a worker's would keep the bundler's annotations.

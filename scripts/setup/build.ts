@@ -12,6 +12,7 @@ const inputs = [
   'embed.html',
   'vite.config.ts',
   'vite.service.config.ts',
+  'scripts/setup/argument-readers.ts',
   'scripts/setup/licenses.ts',
   'scripts/setup/sdk.ts',
   'package.json',
