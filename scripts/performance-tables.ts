@@ -1,6 +1,7 @@
 /**
  * `npm run docs:performance`: writes the latest results of `npm run bench` into the manual's tables. A row's first cell
  * names its result, or the worst of those called `NAME: …`. A column has the statistic in its head, or else the median.
+ * In the table of jobs, each cell has a result of its own, called `ROW, COLUMN`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { root } from './setup/run.ts';
@@ -25,9 +26,19 @@ function renewed(row: string, head: string): string {
   return `| ${[label, ...figures].join(' | ')} |`;
 }
 
+function renewedJob(row: string, head: string): string {
+  const cells = cellsOf(row);
+  const figures = cellsOf(head).map((column, index) => {
+    const result = results.find(({ name }) => name.toLowerCase() === `${cells[0]}, ${column}`.toLowerCase());
+    return result === undefined ? cells[index] : formatted(result.median, result.unit);
+  });
+  return `| ${figures.join(' | ')} |`;
+}
+
 const page = readFileSync(file, 'utf8').replaceAll(/^\|.*(\n\|.*)+/gm, (table) => {
   const [head = '', rule, ...rows] = table.split('\n');
-  return [head, rule, ...rows.map((row) => renewed(row, head))].join('\n');
+  const renew = head.startsWith('| Job |') ? renewedJob : renewed;
+  return [head, rule, ...rows.map((row) => renew(row, head))].join('\n');
 });
 writeFileSync(file, page);
 console.log('Wrote docs/reference/performance.md. Check that the text beside the tables still holds.');

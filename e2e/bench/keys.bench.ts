@@ -61,13 +61,11 @@ test('a bucket with 100,000 keys, idle and with 1,000 changes per second', async
   await addConnection(page, 'APP', world.cluster.logins.app);
   const before = await heap(page);
   const state = page.getByTestId('keys-state');
-  const opened = Date.now();
   await measured(browser, page, '100,000 keys: open', async () => {
     await goTo(page, 'kv/APP/big');
     await expect(state).toHaveAttribute('data-complete', 'true', { timeout: 60_000 });
     await expect(state).toHaveAttribute('data-count', String(keys));
   });
-  report('100,000 keys: until all are listed', 'ms', [Date.now() - opened]);
   report('100,000 keys: page memory', 'KiB', [(await heap(page)) - before]);
   const grid = page.getByRole('grid', { name: 'Keys' });
   await measured(browser, page, '100,000 keys: scroll', async () => {
