@@ -8,7 +8,7 @@ import { askApp } from '#testing/account-api.ts';
 import { sampleServers } from '#testing/monitoring.ts';
 import { patient, type Lab, type Settings } from './lab.ts';
 
-export const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
+const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 
 const states = ['placed', 'paid', 'packed', 'shipped'];
 
@@ -36,7 +36,7 @@ export async function addStream({ cluster }: Lab, name: string, config: object =
   await askApp(cluster, `STREAM.CREATE.${name}`, { ...usual, ...config });
 }
 
-export async function addConsumer({ cluster }: Lab, stream: string): Promise<void> {
+async function addConsumer({ cluster }: Lab, stream: string): Promise<void> {
   const config = { durable_name: 'worker', ack_policy: 'explicit' };
   await askApp(cluster, `CONSUMER.CREATE.${stream}.worker`, { stream_name: stream, config });
 }
@@ -76,17 +76,23 @@ async function fill(lab: Lab, stream: string, subjectOf: (index: number) => stri
   await expectMessages(lab, lab.settings.count, stream);
 }
 
+const fillOrders = (lab: Lab, name: string) => fill(lab, name, (index) => `${name}.${index % 100}.${index % 10_000}`);
+
 /** The stream `ORDERS`, with up to 10,000 subjects. */
-export async function orders(
-  lab: Lab,
-  config: { readonly allow_direct?: false; readonly retention?: 'interest' } = {},
-) {
-  await addStream(lab, 'ORDERS', config);
-  if (config.retention === 'interest') await addConsumer(lab, 'ORDERS');
-  await fill(lab, 'ORDERS', (index) => `ORDERS.${index % 100}.${index % 10_000}`);
+export async function orders(lab: Lab, config: object = {}, name = 'ORDERS'): Promise<void> {
+  await addStream(lab, name, config);
+  await fillOrders(lab, name);
 }
 
-/** The same, with ten more messages a second. */
+/** The same as an interest stream without `allow_direct`. The CLI cannot read that, so `TWIN` is a usual one for it. */
+export async function interestOrders(lab: Lab): Promise<void> {
+  await addStream(lab, 'ORDERS', { allow_direct: false, retention: 'interest' });
+  await addConsumer(lab, 'ORDERS');
+  await fillOrders(lab, 'ORDERS');
+  await orders(lab, {}, 'TWIN');
+}
+
+/** `ORDERS` with ten more messages a second. */
 export async function growingOrders(lab: Lab): Promise<void> {
   await orders(lab);
   const writing = setInterval(() => lab.app.publish('ORDERS.new', ' '.repeat(lab.settings.bodyBytes)), 100);

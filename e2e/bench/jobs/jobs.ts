@@ -29,7 +29,8 @@ export interface Job {
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const counted = ({ settings }: Lab) => settings.count.toLocaleString('en');
 const only = (count: number) => new RegExp(`^\\s*${count}\\n$`);
-const subscribe = ({ settings }: Lab) => `nats sub --stream ORDERS --all --count ${settings.count}`;
+const subscribe = ({ settings }: Lab, stream = 'ORDERS') =>
+  `nats sub --stream ${stream} --all --count ${settings.count}`;
 const backUp = 'nats backup stream ORDERS backup --no-progress';
 const restore = 'nats backup restore stream backup --no-progress';
 const removeFiles = (lab: Lab) => lab.shell('rm -rf saved backup');
@@ -44,7 +45,7 @@ const findForm = (lab: Lab, name: string) => ({
   },
 });
 
-const search = (title: string, limit: number, fill: Job['fill']): Job => ({
+const search = (title: string, limit: number, fill: Job['fill'], streamOfCli?: string): Job => ({
   title,
   count: 100_000,
   limit,
@@ -55,7 +56,8 @@ const search = (title: string, limit: number, fill: Job['fill']): Job => ({
       until: `[data-testid="search-status"]${ended}`,
       shows: new RegExp(`^${data.matchesOf(lab.settings)} match.*Read ${counted(lab)} messages`, 's'),
     }),
-  cli: (lab) => lab.shell(`${subscribe(lab)} --raw | grep -iF -- "$TEXT" | wc -l`, only(data.matchesOf(lab.settings))),
+  cli: (lab) =>
+    lab.shell(`${subscribe(lab, streamOfCli)} --raw | grep -iF -- "$TEXT" | wc -l`, only(data.matchesOf(lab.settings))),
 });
 
 /** The CLI leaves a server with up to two more than its third. */
@@ -70,9 +72,7 @@ export const jobs: Readonly<Record<string, Job>> = {
   search: search('Search', 0.7, data.orders),
   'search-indirect': search('Search without `allow_direct`', 0.7, (lab) => data.orders(lab, { allow_direct: false })),
   'search-writes': search('Search beside ten writes a second', 0.7, data.growingOrders),
-  'search-interest': search('Search of an interest stream without `allow_direct`', 5, (lab) =>
-    data.orders(lab, { allow_direct: false, retention: 'interest' }),
-  ),
+  'search-interest': search('Search of an interest stream without `allow_direct`', 5, data.interestOrders, 'TWIN'),
   save: {
     title: 'Save a range',
     count: 100_000,
