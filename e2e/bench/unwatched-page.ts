@@ -13,7 +13,10 @@ export interface UnwatchedPage {
   /** Attaches Playwright for the time of a function. */
   watch(use: (page: Page) => Promise<unknown>): Promise<void>;
   /** Runs a function in the page. It can use nothing from around it. */
-  run<Args extends readonly string[], Value>(act: (...args: Args) => Promise<Value>, ...args: Args): Promise<Value>;
+  run<Args extends readonly string[], Value>(
+    act: (...args: Args) => Value | Promise<Value>,
+    ...args: Args
+  ): Promise<Value>;
   close(): Promise<void>;
 }
 

@@ -332,7 +332,7 @@ export const jobs: Readonly<Record<string, Job>> = {
     fill: data.streams,
     async conclave(lab) {
       const ms = await lab.conclave('report -o report.json');
-      await lab.shell(`grep -oE '"S[0-9]+"' report.json | sort -u | wc -l; rm report.json`, only(lab.settings.count));
+      await lab.shell(`grep -owE 'S[0-9]+' report.json | sort -u | wc -l; rm report.json`, only(lab.settings.count));
       return ms;
     },
     async cli(lab) {

@@ -168,8 +168,8 @@ export class Lab {
 }
 
 /** Runs in the page. */
-function press(): Promise<void> {
-  return Promise.resolve(document.querySelector<HTMLElement>('[data-timed]')!.click());
+function press(): void {
+  document.querySelector<HTMLElement>('[data-timed]')!.click();
 }
 
 /** Runs in the page. */
