@@ -6,12 +6,18 @@ import type { PipelineDeps } from '#commands/deps.ts';
 import { subjects } from './subjects.ts';
 
 const pageSize = 10;
+const asker = { service: { person: 'alice' } };
 
 /**
  * Simulates a stream with `count` subjects. Like a real server, it returns one page at a time and recounts all subjects
  * for each.
  */
-function world(count: number) {
+function world(count: number, limitBytes = Infinity) {
+  const held = { bytes: 0 };
+  const lease = () => ({
+    grow: (bytes: number) => ((held.bytes += bytes) > limitBytes ? { kind: 'overBudget' } : null),
+    release: () => (held.bytes = 0),
+  });
   const asked: number[] = [];
   const clock = { ms: 1000 };
   const ask = (_account: unknown, { body }: { body: string }) => {
@@ -25,15 +31,16 @@ function world(count: number) {
     clock: { now: () => localMs(clock.ms) },
     apiPrefix: () => ['$JS', 'API'],
     senders: { ask },
+    contents: { budget: { lease } },
   } as unknown as PipelineDeps;
   const read = async (wanted: number, notBefore = 0) => {
     const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
     const query = { stream, filter: '>', under: 's', search: '', sort: 'name', notBefore, wanted } as const;
-    const page = await subjects(deps, { ...query, offset: 0, limit: 100 }, new AbortController().signal);
+    const page = await subjects(deps, { ...query, offset: 0, limit: 100 }, new AbortController().signal, asker);
     if (!page.ok) throw new Error(page.error.kind);
     return [page.value.read, page.value.total];
   };
-  return { asked, clock, read };
+  return { asked, clock, held, read };
 }
 
 it('the first page of subjects is read immediately, and further pages on demand', async () => {
@@ -48,4 +55,12 @@ it('the first page of subjects is read immediately, and further pages on demand'
   clock.ms = 2000;
   expect(await read(1, 2000)).toEqual([10, 25]);
   expect(asked).toEqual([0, 10, 20, 0]);
+});
+
+it('a list that outgrows the budget is refused, and what was read of it stays', async () => {
+  const { held, read } = world(100, 2500);
+  expect(await read(11)).toEqual([20, 100]);
+  await expect(read(21)).rejects.toThrow('overBudget');
+  expect(held.bytes).toBe(0);
+  expect(await read(1)).toEqual([20, 100]);
 });

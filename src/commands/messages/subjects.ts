@@ -6,6 +6,8 @@ import {
   type SubjectList,
 } from '#domain/messages/reading/subject-list.ts';
 import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '#domain/messages/reading/subjects.ts';
+import type { ContentLease } from '#domain/account/content-budget.ts';
+import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import { isSubject } from '#domain/base/subjects.ts';
@@ -13,6 +15,7 @@ import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { subjectsReply } from '#wire/ops/stream-content.ts';
 import type { AccountConnections } from '#commands/account-connections.ts';
+import { leaseFor, type ContentAsker } from '#commands/account/content-access.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { streamClient } from '#commands/stream-client.ts';
 
@@ -21,8 +24,10 @@ import { streamClient } from '#commands/stream-client.ts';
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L435
  */
 const pageDeadline = 20_000;
-/** Lists to cache: the current one and the previous one. */
-const maxCachedLists = 2;
+/** Beside its characters, a subject takes this much in the list and in the rows that are made of it (bytes). */
+const bytesPerSubject = 100;
+/** One page of a server's subjects. */
+const shortList = 100_000;
 /** Maximum rows per response. */
 const maxRows = 1000;
 
@@ -43,6 +48,7 @@ export async function subjects(
   deps: PipelineDeps,
   request: SubjectsRequest,
   signal: AbortSignal,
+  page: ContentAsker,
 ): Queried<SubjectsResult> {
   const { stream, filter, under, search, sort, offset, limit, notBefore, wanted } = request;
   if (!isSubject(filter)) return err({ kind: 'unsendable' });
@@ -51,11 +57,21 @@ export async function subjects(
   const key = `${stream}\n${filter}`;
   const last = lists.get(key);
   const known = last !== undefined && last.asOf >= notBefore ? last : null;
-  const read = await readMore(deps, streamPlace(stream), filter, known, Math.min(wanted, maxSubjects), signal);
+  const lease = leaseFor(deps, page, request);
+  const read = await readMore(
+    deps,
+    streamPlace(stream),
+    filter,
+    known,
+    Math.min(wanted, maxSubjects),
+    lease,
+    signal,
+  ).finally(lease.release);
   if (!read.ok) return read;
   lists.delete(key);
   lists.set(key, read.value);
-  for (const old of [...lists.keys()].slice(0, -maxCachedLists)) lists.delete(old);
+  // The previous list stays too, unless this one is long.
+  for (const old of [...lists.keys()].slice(0, read.value.next > shortList ? -1 : -2)) lists.delete(old);
   const { list, total, asOf } = read.value;
   const branch = sortBranch(search === '' ? branchOf(list, under) : searchSubjects(list, under, search), sort);
   return ok({
@@ -69,18 +85,25 @@ export async function subjects(
   });
 }
 
-/** Reads more pages until there are `wanted` subjects. */
+/** Reads more pages until there are `wanted` subjects. A list that outgrows the lease is refused. */
 async function readMore(
   deps: PipelineDeps,
   place: StreamAddress,
   filter: string,
   known: CachedSubjects | null,
   wanted: number,
+  lease: ContentLease,
   signal: AbortSignal,
 ): Queried<CachedSubjects> {
   if (known !== null && (known.list.subjects.length >= wanted || known.next >= known.total)) return ok(known);
   // Subjects may come and go between pages, so count each only once.
-  const entries = new Map(known?.list.subjects.map((subject, index) => [subject, known.list.counts[index] ?? 0]));
+  const entries = new Map<string, Count>();
+  let bytes = 0;
+  const take = (subject: string, messages: Count) => {
+    entries.set(subject, messages);
+    bytes += subject.length + bytesPerSubject;
+  };
+  known?.list.subjects.forEach((subject, index) => take(subject, known.list.counts[index] ?? 0));
   const asOf = known?.asOf ?? deps.clock.now();
   let next = known?.next ?? 0;
   for (;;) {
@@ -89,10 +112,13 @@ async function readMore(
     const answer = await streamClient(deps, place).info(subjectsReply, body, pageDeadline);
     if (!answer.ok) return answer;
     const { subjects: page, total } = answer.value;
-    for (const [subject, count] of page) entries.set(subject, count);
+    for (const [subject, count] of page) take(subject, count);
+    const refusal = lease.grow(bytes);
+    if (refusal !== null) return err(refusal);
+    bytes = 0;
     next += page.length;
     const isWhole = page.length === 0 || next >= total;
-    if (isWhole) return ok({ list: subjectList([...entries]), total: entries.size, next, asOf });
-    if (entries.size >= wanted) return ok({ list: subjectList([...entries]), total, next, asOf });
+    if (isWhole || entries.size >= wanted)
+      return ok({ list: subjectList(entries), total: isWhole ? entries.size : total, next, asOf });
   }
 }

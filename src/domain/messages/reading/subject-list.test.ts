@@ -3,7 +3,9 @@ import { fc, test } from '#testing/property.ts';
 import { add, type Count } from '#domain/base/count.ts';
 import { branchOf, searchSubjects, sortBranch, subjectList, type Branch } from './subject-list.ts';
 
-const list = subjectList([
+const listOf = (entries: Iterable<readonly [string, number | bigint]>) => subjectList(new Map(entries));
+
+const list = listOf([
   ['orders.eu.1', 2],
   ['orders', 1],
   ['orders.eu', 5],
@@ -48,7 +50,7 @@ describe('the subject tree', () => {
   });
 
   it('counts 64-bit numbers exactly', () => {
-    const high = subjectList([
+    const high = listOf([
       ['a.1', 2n ** 63n],
       ['a.2', 1],
     ]);
@@ -70,7 +72,7 @@ describe('the tree of arbitrary subjects', () => {
   const sum = (all: readonly Count[]) => all.reduce<Count>((total, one) => add(total, one), 0);
 
   test.prop([entries, fc.nat()])('holds each subject once, under its own tokens only', (all, at) => {
-    const tree = subjectList(all);
+    const tree = listOf(all);
     const [chosen = ''] = all[at % Math.max(all.length, 1)] ?? [];
     const tokens = chosen.split('.');
     for (let depth = 0; depth < tokens.length; depth += 1) {
@@ -103,14 +105,14 @@ describe('the tree of arbitrary subjects', () => {
   }
 
   test.prop([entries])('leads to every subject', (all) => {
-    const tree = subjectList(all);
+    const tree = listOf(all);
     expect([...walk(branchOf(tree, ''), tree)].sort()).toEqual(all.map(([name]) => name).sort());
   });
 
   test.prop([entries, fc.constantFrom('', 'a', 'A', 'É', '.', 'a.', '漢', '😀')])(
     'is searched by substring',
     (all, text) => {
-      const found = searchSubjects(subjectList(all), '', text);
+      const found = searchSubjects(listOf(all), '', text);
       const expected = all.filter(([name]) => name.toLowerCase().includes(text.toLowerCase()));
       expect(found.rows.map(({ path }) => path).sort()).toEqual(expected.map(([name]) => name).sort());
       expect(found.messages).toBe(sum(expected.map(([, one]) => one)));
@@ -118,7 +120,7 @@ describe('the tree of arbitrary subjects', () => {
   );
 
   test.prop([entries])('is sorted by most messages first without losing a row', (all) => {
-    const branch = branchOf(subjectList(all), '');
+    const branch = branchOf(listOf(all), '');
     const sorted = sortBranch(branch, 'messages');
     expect(new Set(sorted.rows)).toEqual(new Set(branch.rows));
     sorted.rows.forEach((row, index) => {
@@ -132,7 +134,7 @@ describe('the tree of arbitrary subjects', () => {
 
   it('is empty with no subjects or under a nonexistent prefix', () => {
     const none = { rows: [], subjects: 0, messages: 0 };
-    expect(branchOf(subjectList([]), '')).toEqual(none);
+    expect(branchOf(listOf([]), '')).toEqual(none);
     expect(branchOf(list, 'zzz')).toEqual(none);
     expect(branchOf(list, 'constructor')).toEqual(none);
     expect(searchSubjects(list, 'orders', 'ORDERS-X')).toEqual(none);

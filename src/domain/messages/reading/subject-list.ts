@@ -8,9 +8,9 @@ export interface SubjectList {
   readonly counts: readonly Count[];
 }
 
-export function subjectList(entries: readonly (readonly [subject: string, messages: Count])[]): SubjectList {
-  const sorted = [...entries].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
-  return { subjects: sorted.map(([subject]) => subject), counts: sorted.map(([, messages]) => messages) };
+export function subjectList(messages: ReadonlyMap<string, Count>): SubjectList {
+  const subjects = [...messages.keys()].sort();
+  return { subjects, counts: subjects.map((subject) => messages.get(subject) ?? 0) };
 }
 
 /** The subjects under a prefix, with one row per next token. */
@@ -23,7 +23,7 @@ export interface Branch {
 /** The next tokens under `under`, excluding the subject `under` itself. */
 export function branchOf({ subjects, counts }: SubjectList, under: string): Branch {
   const prefix = under === '' ? '' : `${under}.`;
-  const rows = new Map<string, { own: Count | null; below: number; messages: Count }>();
+  const rows = new Map<string, { -readonly [Field in keyof SubjectRow]: SubjectRow[Field] }>();
   let total: Count = 0;
   let found = 0;
   for (let index = prefix === '' ? 0 : lowerBound(subjects, prefix); index < subjects.length; index += 1) {
@@ -31,17 +31,17 @@ export function branchOf({ subjects, counts }: SubjectList, under: string): Bran
     if (!subject.startsWith(prefix)) break;
     const messages = counts[index] ?? 0;
     const end = subject.indexOf('.', prefix.length);
-    const token = end < 0 ? subject.slice(prefix.length) : subject.slice(prefix.length, end);
-    const row = rows.get(token) ?? { own: null, below: 0, messages: 0 };
+    const path = end < 0 ? subject : subject.slice(0, end);
+    const row = rows.get(path) ?? { label: path.slice(prefix.length), path, own: null, below: 0, messages: 0 };
     if (end < 0) row.own = messages;
     else row.below += 1;
     row.messages = add(row.messages, messages);
-    rows.set(token, row);
+    rows.set(path, row);
     total = add(total, messages);
     found += 1;
   }
   return {
-    rows: [...rows].map(([label, row]) => ({ label, path: `${prefix}${label}`, ...row })),
+    rows: [...rows.values()],
     subjects: found,
     messages: total,
   };
@@ -65,7 +65,7 @@ export function searchSubjects({ subjects, counts }: SubjectList, under: string,
 export function sortBranch(branch: Branch, sort: 'name' | 'messages'): Branch {
   const byName = (a: SubjectRow, b: SubjectRow) => (a.label < b.label ? -1 : a.label > b.label ? 1 : 0);
   const byMessages = (a: SubjectRow, b: SubjectRow) => compare(b.messages, a.messages) || byName(a, b);
-  return { ...branch, rows: [...branch.rows].sort(sort === 'name' ? byName : byMessages) };
+  return { ...branch, rows: branch.rows.toSorted(sort === 'name' ? byName : byMessages) };
 }
 
 /** The index of the first element that is not less than `text`. */
