@@ -5,7 +5,12 @@ import { ProblemNotice } from '#pages/connect/problem-notice.tsx';
 import type { EngineState } from '#state/engine/engine-client.ts';
 import { useEngineState, useStatus } from '#state/engine/use-engine-state.ts';
 import { useContextLabel } from '#state/service/served-cluster.ts';
-import { useAccessDenial, useIsClusterGone, type AccessDenial } from '#state/sign-in/service-access.ts';
+import {
+  useAccessDenial,
+  useIsClusterGone,
+  useIsServiceFull,
+  type AccessDenial,
+} from '#state/sign-in/service-access.ts';
 import { reloadWithInput } from '#state/stored/kept-input.ts';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
@@ -52,6 +57,7 @@ function obstacleOf({ wrongBuild, health, status }: EngineState): Obstacle | nul
 function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
   const { t } = useTranslation();
   const problem = useStatus()?.problem ?? null;
+  const loss = useIsServiceFull() ? 'full' : 'lost';
   switch (obstacle) {
     case 'clusterGone':
       return <ClusterGone />;
@@ -59,8 +65,8 @@ function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
       return <UpgradeNotice onReload={reloadWithInput} />;
     case 'lost':
       return (
-        <Notice tone="unknown" announce title={t('service:lost.title')}>
-          {t('service:lost.next')}
+        <Notice tone="unknown" announce title={t(`service:${loss}.title`)}>
+          {t(`service:${loss}.next`)}
         </Notice>
       );
     case 'notConnected':

@@ -20,7 +20,7 @@ const admission = (session: string, isValid: boolean): Admission => ({
 });
 
 /** Admits each page under the name that it gives, but only until its next check. */
-async function setUp() {
+async function setUp(spareBytes = () => Infinity) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const listening = await listen({ address: '127.0.0.1', certificate: null, identity: null }, 0);
   if (!listening.ok) throw new Error(listening.error.problem);
@@ -32,7 +32,7 @@ async function setUp() {
     null,
     new AccessLog({ say: vi.fn(), warn: vi.fn(), explain: vi.fn() }, new BlockList()),
   );
-  const sockets = new PageSockets(gate, [cluster]);
+  const sockets = new PageSockets(gate, [cluster], spareBytes);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head));
   onTestFinished(() => {
     sockets.close();
@@ -63,5 +63,15 @@ it('refuses a person their 201st page, and still admits others', async () => {
   const { open } = await setUp();
   await Promise.all(Array.from({ length: 200 }, () => open('alice')));
   await expect(open('alice')).rejects.toThrow('503');
+  expect((await open('bob')).readyState).toBe(WebSocket.OPEN);
+});
+
+it('turns pages away while memory is short, but never the first 20', async () => {
+  let spareBytes = 0;
+  const { sockets, open } = await setUp(() => spareBytes);
+  await Promise.all(Array.from({ length: 20 }, () => open('alice')));
+  await expect(open('bob')).rejects.toThrow('503');
+  expect(sockets.hasRoomFor(admission('bob', true))).toBe(false);
+  spareBytes = 2 ** 30;
   expect((await open('bob')).readyState).toBe(WebSocket.OPEN);
 });

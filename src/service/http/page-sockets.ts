@@ -11,6 +11,7 @@ import { holderKey, rightsKey } from '#service/access/holder.ts';
 import { noTenants } from '#service/access/refusals.ts';
 import type { ServedClusters } from '#service/served-cluster.ts';
 import { securityHeaders } from './headers.ts';
+import { fitsAnotherPage, spareMemory } from './page-memory.ts';
 import type { PageLine } from './page-line.ts';
 import { placeOf } from './place.ts';
 
@@ -27,12 +28,15 @@ const maxPages = 2000;
 const maxPagesOfPerson = 200;
 /** So that those who run the cluster always get in. */
 const maxPagesOfTenants = 1500;
+/** So many get in whatever else has taken the memory, or nobody could look into that. Tenants cannot use them up. */
+const leastPages = 20;
 
 interface OpenPage {
   admission: Admission;
   /** Its id. The same session may have other rights in another. */
   readonly cluster: string;
   readonly close: PageLine['close'];
+  readonly openedAt: number;
   isResponding: boolean;
 }
 
@@ -45,6 +49,7 @@ export class PageSockets {
   constructor(
     private readonly gate: Gate,
     private readonly clusters: ServedClusters,
+    private readonly spareBytes = spareMemory,
   ) {}
 
   async upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void> {
@@ -57,7 +62,7 @@ export class PageSockets {
     }
     const { cluster, target } = place.value;
     const admitted = await this.gate.admit(request, place.value);
-    if (!admitted.ok || !this.#hasRoomFor(admitted.value)) {
+    if (!admitted.ok || this.#isClosed || !this.hasRoomFor(admitted.value)) {
       if (!admitted.ok) this.gate.log.responded(request, admitted.error.status, place.value);
       refuse(connection, admitted.ok ? tooManyPages : admitted.error);
       return;
@@ -73,7 +78,13 @@ export class PageSockets {
       const reach = async () =>
         (await this.gate.clustersOf({ request, target }, this.clusters, 'startHandover')).map(({ id }) => id);
       const close = cluster.servePage(socket, target.searchParams.get('build'), person, reach);
-      const page: OpenPage = { admission: admitted.value, cluster: cluster.id, close, isResponding: true };
+      const page: OpenPage = {
+        admission: admitted.value,
+        cluster: cluster.id,
+        close,
+        openedAt: performance.now(),
+        isResponding: true,
+      };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
       for (const sign of ['pong', 'message']) socket.on(sign, () => page.admission.noteContact?.());
@@ -108,13 +119,16 @@ export class PageSockets {
     for (const page of this.#pages.values()) page.close(1012, 'the service is stopping');
   }
 
-  #hasRoomFor({ person }: Admission): boolean {
+  hasRoomFor({ person }: Admission): boolean {
     const holder = holderKey(person);
     const people = [...this.#pages.values()].map(({ admission }) => admission.person);
     const own = people.filter((other) => holderKey(other) === holder);
-    if (this.#isClosed || people.length >= maxPages || own.length >= maxPagesOfPerson) return false;
-    if (person.account === undefined) return true;
+    if (people.length >= maxPages || own.length >= maxPagesOfPerson) return false;
+    const openedAt = [...this.#pages.values()].map((page) => page.openedAt);
     const accounts = people.flatMap(({ account }) => account ?? []);
+    const isAmongFirst = people.length - (person.account === undefined ? accounts.length : 0) < leastPages;
+    if (!isAmongFirst && !fitsAnotherPage(openedAt, performance.now(), this.spareBytes())) return false;
+    if (person.account === undefined) return true;
     const ofAccount = accounts.filter((account) => account === person.account);
     return accounts.length < maxPagesOfTenants && ofAccount.length < tenantLimits.pages;
   }

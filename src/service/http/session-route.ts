@@ -39,6 +39,7 @@ export async function serveSession({ gate, sockets, clusters }: SessionRouteDeps
   if (request.method !== 'DELETE') {
     sockets.renew(admitted.value, call.cluster.id);
     response.setHeader(signInHeaders.holder, digest(rightsKey(person)));
+    if (!sockets.hasRoomFor(admitted.value)) response.setHeader(signInHeaders.full, 'true');
     end(response, 200, 'Signed in.');
   } else if (signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
   else {

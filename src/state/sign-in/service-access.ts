@@ -19,6 +19,8 @@ const responseTimeout: DurationMs = 10_000;
 export const accessDenial = createStore<AccessDenial | null>(() => null);
 /** The service has said that it has no cluster under this page's path. */
 export const clusterGone = createStore(() => false);
+/** The service has said that it turns further pages away. */
+const serviceFull = createStore(() => false);
 /** The code of a one-time address, until the service has accepted or rejected it. */
 let pendingCode: string | null = null;
 let redeeming = Promise.resolve();
@@ -31,6 +33,10 @@ export function useAccessDenial(): AccessDenial | null {
 
 export function useIsClusterGone(): boolean {
   return useStore(clusterGone);
+}
+
+export function useIsServiceFull(): boolean {
+  return useStore(serviceFull);
 }
 
 /** Signs in with the code of a one-time address. If the service does not respond, {@link redeemCode} tries again. */
@@ -122,5 +128,6 @@ export async function requestSession(request: ServiceRequest, shown = presentati
   const signal = AbortSignal.timeout(responseTimeout);
   const reply = await askService('session', { ...request, redirect: 'manual', signal }, shown).catch(() => null);
   clusterGone.setState(reply?.headers.has(goneHeader) ?? false, true);
+  serviceFull.setState(reply?.headers.has(signInHeaders.full) ?? false, true);
   return reply === null || (reply.status >= 500 && causeOf(reply) === null) ? null : reply;
 }

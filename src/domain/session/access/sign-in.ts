@@ -36,6 +36,8 @@ export const signInHeaders = {
   suspended: 'Conclave-Suspended',
   /** Of who is signed in. It changes with their name, role, account or scopes. */
   holder: 'Conclave-Holder',
+  /** Present if the service has no room for another page of this person. */
+  full: 'Conclave-Full',
 } as const;
 
 /**

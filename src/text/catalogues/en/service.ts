@@ -83,6 +83,10 @@ export default {
     'To sign in, run this command where the service runs, with the same --context, --server or --state. Open the address that it prints in any tab of this browser, and this page continues automatically.',
   command: 'Command that prints a one-time address',
   wallRevoked: 'This wall was revoked',
+  full: {
+    title: 'The Conclave service has no room for another page',
+    next: 'Close pages that nobody needs, or give the service more memory. This page connects as soon as there is room.',
+  },
   lost: {
     title: 'The Conclave service is not responding',
     next: 'Check that the service and any tunnel or proxy to it are running. This page reconnects automatically.',
