@@ -1,8 +1,5 @@
 import { once } from 'node:events';
 import { createCommands } from '#commands/create-commands.ts';
-import { streamPlace } from '#domain/base/ids.ts';
-import type { DurationMs } from '#domain/base/time.ts';
-import type { ApiEcho } from '#domain/cluster/model/api-echo.ts';
 import type { EngineDeps } from '#engine/deps.ts';
 import type { SessionHolder } from '#engine/session/session-holder.ts';
 import { memoryAuditStore } from '#engine/storage/audit-store.ts';
@@ -11,8 +8,6 @@ import { memoryInventoryStore } from '#engine/storage/inventory-store.ts';
 import { memoryKnownClusterStore } from '#engine/storage/known-cluster-store.ts';
 import { systemClock } from '#engine/system-clock.ts';
 import { err, type Result } from '#lib/result.ts';
-import { sleep } from '#lib/waiting.ts';
-import { formatBytes } from '#text/format.ts';
 import { ClusterSession } from './cluster-session.ts';
 import { readClusters, type ClusterSetup } from './clusters/read-clusters.ts';
 import type { ServiceFlags } from './command-line.ts';
@@ -64,32 +59,4 @@ export async function lookAtCluster<Value>(
   } finally {
     session.stop();
   }
-}
-
-const lookEvery: DurationMs = 100;
-
-/** Says why, if that takes minutes. */
-export async function untilJudged(holder: SessionHolder, { signal, terminal }: TaskContext): Promise<void> {
-  let hasWarned = false;
-  while (holder.view?.hasJudged !== true && !signal.aborted) {
-    const [echo] = holder.view?.rows('apiEchoes')?.values() ?? [];
-    if (echo?.slowsPolls && holder.view?.model.summary.readingConsumers && !hasWarned) {
-      terminal.warn(slowLook(echo));
-      hasWarned = true;
-    }
-    await sleep(holder.engine.clock, lookEvery);
-  }
-}
-
-function slowLook({ key, bytesPerMinute, isPaused }: ApiEcho): string {
-  if (isPaused)
-    return (
-      `The stream ${streamPlace(key).name} stores every API response, and it or its account is nearly full, so Conclave ` +
-      'does not read the consumers. Narrow its subjects, or use a system user or --monitor.'
-    );
-  return (
-    `The stream ${streamPlace(key).name} stores every API response. To add at most ${formatBytes(bytesPerMinute)} a minute ` +
-    'to it, Conclave may take minutes to read the consumers. Narrow its subjects, use a system user or --monitor, or ' +
-    'raise --timeout, or pollBudget.storedKibPerMinute in the file of --config.'
-  );
 }

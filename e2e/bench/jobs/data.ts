@@ -126,3 +126,11 @@ export async function streams(lab: Lab): Promise<void> {
   await addConsumer(lab, 'S0');
   await lab.cluster.waitUntilHealthy(patient.timeout);
 }
+
+/** A server in its first half minute is in doubt, so `conclave check` would watch it. */
+export async function settledServers({ cluster }: Lab): Promise<void> {
+  for (const { name, monitorUrl } of cluster.servers) {
+    const { start } = (await (await fetch(`${monitorUrl}/varz`)).json()) as { start: string };
+    await waitFor(() => Date.now() - Date.parse(start) > 31_000, { what: `${name} has settled`, timeoutMs: 40_000 });
+  }
+}

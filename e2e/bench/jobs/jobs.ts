@@ -313,6 +313,7 @@ export const jobs: Readonly<Record<string, Job>> = {
     limit: 5,
     needsService: true,
     fill: data.streams,
+    reset: data.settledServers,
     conclave: (lab) => lab.conclave('check', /^OK/),
     async cli(lab) {
       const checks = (...all: string[]) => all.map((one) => `nats server check ${one}`).join(';');
@@ -330,6 +331,7 @@ export const jobs: Readonly<Record<string, Job>> = {
     count: 3000,
     needsService: true,
     fill: data.streams,
+    reset: data.settledServers,
     async conclave(lab) {
       const ms = await lab.conclave('report -o report.json');
       await lab.shell(`grep -owE 'S[0-9]+' report.json | sort -u | wc -l; rm report.json`, only(lab.settings.count));

@@ -1,8 +1,6 @@
 import { streamPlace } from '#domain/base/ids.ts';
 import { maxFindingsPerRule } from '#domain/cluster/diagnosis/diagnosis.ts';
 import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
-import { isLongLived } from '#domain/cluster/model/consumer-plan.ts';
-import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import type { SessionHolder } from '#engine/session/session-holder.ts';
 import { ok, type Result } from '#lib/result.ts';
 import { englishTranslator } from '#text/english.ts';
@@ -13,7 +11,10 @@ import { incidentJson } from '#service/api/rows.ts';
 import { verdictJson } from '#service/api/verdict.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
-import { lookAtCluster, untilJudged } from '#service/passing-session.ts';
+import { isStandingStill } from '#service/look/doubts.ts';
+import { judgeCluster } from '#service/look/judge-cluster.ts';
+import type { Judgement } from '#service/look/judge-read.ts';
+import { lookAtCluster } from '#service/passing-session.ts';
 import type { TaskContext } from '#service/task.ts';
 import { checkReport, type CheckReport } from './report.ts';
 
@@ -24,23 +25,20 @@ const needsService = [
   'Lost messages and missing streams, which need an earlier state. For all rules, and for mutes, use --service.',
 ];
 
-/** Connects, and watches until every rule has run. */
+/** Connects, and judges the cluster by itself. */
 export function singleLook(flags: ServiceFlags, task: TaskContext): Promise<Result<CheckReport, StartFailure>> {
-  return lookAtCluster('check', flags, task, async (holder) => {
-    await untilJudged(holder, task);
-    return ok(reportOfLook(holder));
-  });
+  return lookAtCluster('check', flags, task, async (holder) =>
+    ok(reportOfLook(await judgeCluster(holder, task), holder)),
+  );
 }
 
-function reportOfLook(holder: SessionHolder): CheckReport {
+function reportOfLook({ view, suspected: seen }: Judgement, { status }: SessionHolder): CheckReport {
   const t = englishTranslator();
-  const verdict = verdictJson(t, holder);
-  const incidents = [...(holder.view?.rows('incidents')?.values() ?? [])];
-  const suspected = (holder.session?.modules?.get(DiagnosisModule).suspected ?? []).filter(
-    ({ severity }) => severity !== 'advice',
-  );
+  const verdict = verdictJson(t, { view, status });
+  const incidents = [...(view?.rows('incidents')?.values() ?? [])];
+  const suspected = seen.filter(({ severity }) => severity !== 'advice');
   const describe = (one: Finding) => `${describeFinding(t, one).title} (${one.code})`;
-  const grave = [...suspected.filter(({ severity }) => severity !== 'P3').map(describe), ...standstills(t, holder)];
+  const grave = [...suspected.filter(({ severity }) => severity !== 'P3').map(describe), ...standstills(t, view)];
   const titles = [...grave, ...suspected.filter(({ severity }) => severity === 'P3').map(describe)].map(
     (title) => `Seen, but it counts only if it lasts: ${title}.`,
   );
@@ -56,9 +54,9 @@ function reportOfLook(holder: SessionHolder): CheckReport {
 }
 
 /** Their rule has to watch them for a minute before it suspects them. */
-function standstills(t: Translate, { view }: SessionHolder): readonly string[] {
+function standstills(t: Translate, view: Judgement['view']): readonly string[] {
   const names = [...(view?.model.consumers.values() ?? [])]
-    .filter(({ delivery, config }) => delivery !== 'open' && config !== null && isLongLived(config))
+    .filter(isStandingStill)
     .map(({ stream, name }) => `${streamPlace(stream).name}/${name}`);
   return names.length === 0
     ? []

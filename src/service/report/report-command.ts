@@ -12,12 +12,13 @@ import type { Translate } from '#text/translator.ts';
 import { serviceClient } from '#service/api/client.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
-import { lookAtCluster, untilJudged } from '#service/passing-session.ts';
+import { judgeCluster, watchCluster } from '#service/look/judge-cluster.ts';
+import { lookAtCluster } from '#service/passing-session.ts';
 import { errorCode } from '#service/state/files.ts';
 import { durationFlag, withDeadline, type TaskContext } from '#service/task.ts';
 import { reportOfView } from './report-of-view.ts';
 
-const askEvery: DurationMs = 2000;
+const askEvery: Readonly<Record<'service' | 'session', DurationMs>> = { service: 2000, session: 100 };
 
 type ReadReport = Result<ReportDocument, StartFailure>;
 
@@ -62,26 +63,32 @@ async function fromService(flags: ServiceFlags, { env, signal }: TaskContext): P
   const client = serviceClient(flags, env);
   if (!client.ok) return client;
   const path = flags['replace-names'] === true ? '/report?names=replaced' : '/report';
-  return onceSettled(() => client.value(path, reportDocument, { signal }), signal);
+  return onceSettled(() => client.value(path, reportDocument, { signal }), askEvery.service, signal);
 }
 
 function fromCluster(t: Translate, flags: ServiceFlags, task: TaskContext, watch: DurationMs): Promise<ReadReport> {
   return lookAtCluster('report', flags, task, async (holder) => {
-    await sleep(holder.engine.clock, watch, task.signal);
-    await untilJudged(holder, task);
-    return onceSettled(() => {
-      const report = reportOfView(t, holder.view, flags['replace-names'] === true);
+    const judgement = await (flags.for === undefined
+      ? judgeCluster(holder, task)
+      : sleep(holder.engine.clock, watch, task.signal).then(() => watchCluster(holder, task)));
+    const read = (): ReadReport => {
+      const report = reportOfView(t, judgement.view, flags['replace-names'] === true);
       return report ? ok(report) : err({ problem: 'The cluster could not be read in time.', next: 'Raise --timeout.' });
-    }, task.signal);
+    };
+    return onceSettled(read, askEvery.session, task.signal);
   });
 }
 
 /** When time runs out, the report says which items are still unchecked. */
-async function onceSettled(read: () => ReadReport | Promise<ReadReport>, signal: AbortSignal): Promise<ReadReport> {
+async function onceSettled(
+  read: () => ReadReport | Promise<ReadReport>,
+  every: DurationMs,
+  signal: AbortSignal,
+): Promise<ReadReport> {
   for (;;) {
     const report = await read();
     if (!report.ok || report.value.settled) return report;
-    await sleep(systemClock(), askEvery, signal);
+    await sleep(systemClock(), every, signal);
     if (signal.aborted) return report;
   }
 }

@@ -1,6 +1,6 @@
 import type { Count } from '#domain/base/count.ts';
 import type { ConsumerKey, StreamKey } from '#domain/base/ids.ts';
-import type { LocalMs, ServerMs } from '#domain/base/time.ts';
+import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
 import type { VarzReply } from '#domain/replies/servers.ts';
 import type { Thresholds } from '#domain/session/installation/thresholds.ts';
 import type { BalanceBook } from '#domain/cluster/balance/book.ts';
@@ -15,6 +15,7 @@ import type { TrendHistory } from '#domain/cluster/trends/history.ts';
 import type { Comparisons } from '#domain/cluster/verification/comparison.ts';
 import type { AccountSources } from './accounts/sources.ts';
 import type { Deviation } from './expected/deviation.ts';
+import type { Finding } from './finding.ts';
 
 /** What the engine knows, for the rules. */
 export interface RuleSources extends AccountSources {
@@ -52,6 +53,12 @@ export interface RuleSources extends AccountSources {
   readonly heldStreams?: readonly StreamKey[] | undefined;
   /** From the list of expected assets. */
   readonly deviations: readonly Deviation[];
+  /** Told what is wrong with a stream or consumer, also before that has lasted long enough to be a result. */
+  readonly onVerdict?: (verdict: RowVerdict) => void;
+}
+
+export interface RowVerdict extends Pick<Finding, 'code'> {
+  readonly holdFor?: DurationMs;
 }
 
 /** A server's report that a consumer will not deliver a message again. */

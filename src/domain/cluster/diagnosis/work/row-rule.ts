@@ -117,7 +117,9 @@ class Judgements<Of extends Row, Kept> {
     if (kept !== undefined) this.#memory.set(row.key, kept);
     if (isHeld) this.suspects.set(row.key, { ...before, isKnown: false });
     if (one === null || verdict === null || verdict === 'unknown') return;
-    if (isMonitored(row.config, stream.config)) this.suspects.set(row.key, suspectOf(one, verdict, before));
+    if (!isMonitored(row.config, stream.config)) return;
+    input.onVerdict?.(verdict);
+    this.suspects.set(row.key, suspectOf(one, verdict, before));
   }
 }
 
