@@ -85,7 +85,7 @@ export default {
   wallRevoked: 'This wall was revoked',
   full: {
     title: 'The Conclave service has no room for another page',
-    next: 'Close pages that nobody needs, or give the service more memory. This page connects as soon as there is room.',
+    next: 'Close other pages, or give the service more memory. This page connects as soon as there is room.',
   },
   lost: {
     title: 'The Conclave service is not responding',

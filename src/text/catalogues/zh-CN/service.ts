@@ -84,7 +84,7 @@ export default {
   wallRevoked: '此大屏已被吊销',
   full: {
     title: 'Conclave 服务无法再接纳更多页面',
-    next: '请关闭不再需要的页面，或为服务分配更多内存。一旦有空余，此页面会自动连接。',
+    next: '请关闭其他页面，或为服务分配更多内存。一旦有空余，此页面会自动连接。',
   },
   lost: {
     title: 'Conclave 服务无响应',
