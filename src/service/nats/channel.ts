@@ -7,6 +7,7 @@ import type { TlsFiles } from './tls-files.ts';
 
 /** The bytes of the NATS protocol to and from one server, over TCP or WebSocket. */
 export interface ByteChannel {
+  /** Takes over the bytes. */
   send(bytes: Uint8Array): void;
   /** Ends the channel at once. */
   close(): void;
@@ -17,8 +18,8 @@ export interface ByteChannel {
 export interface ChannelEvents {
   /** @param isEncrypted whether everything sent from now on is */
   opened(isEncrypted: boolean): void;
-  /** Starts with the server's INFO. */
-  received(bytes: Uint8Array): void;
+  /** Starts with the server's INFO. Keeps none of the bytes. Returns the size of the messages that they complete. */
+  received(bytes: Uint8Array): number;
   /** May be called more than once; the first call counts. `null`: the other side closed. */
   ended(fault: SocketFault | null): void;
 }

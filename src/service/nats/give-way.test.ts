@@ -9,10 +9,13 @@ it('passes on all bytes in order, and lets other work run in between', async () 
   const received: Uint8Array[] = [];
   socket.on(
     'data',
-    givingWay(socket, (piece) => received.push(piece)),
+    givingWay(socket, (piece) => {
+      received.push(Buffer.from(piece));
+      return piece.length;
+    }),
   );
   const sent = [randomBytes(100_000), randomBytes(10), randomBytes(50_000)];
-  for (const chunk of sent) socket.write(chunk);
+  for (const chunk of sent) socket.write(Buffer.from(chunk));
   await setImmediate();
   expect(Buffer.concat(received).length).toBeLessThan(50_000);
   await expect.poll(() => Buffer.concat(received).equals(Buffer.concat(sent))).toBe(true);

@@ -14,5 +14,5 @@ it('finds the control lines wherever the chunks end, and none in a payload', () 
 
 it('gives up on a line without end', () => {
   const watch = new ProtocolWatch(() => undefined);
-  expect([watch.feed(Buffer.alloc(maxLineBytes)), watch.feed(Buffer.alloc(1))]).toEqual([true, false]);
+  expect([watch.feed(Buffer.alloc(maxLineBytes)), watch.feed(Buffer.alloc(1))]).toEqual([0, null]);
 });

@@ -14,18 +14,20 @@ export class ProtocolWatch {
   /** @param onLine gets each control line, and only the word `MSG` for one that announces a message */
   constructor(private readonly onLine: (line: string) => void) {}
 
-  /** Returns false if a line is too long to be from a server. */
-  feed(chunk: Uint8Array): boolean {
+  /** Returns where the last whole message or line ends, or 0. `null`: a line is too long to be from a server. */
+  feed(chunk: Uint8Array): number | null {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
-    for (let at = 0; ;) {
+    for (let at = 0, whole = 0; ;) {
       const skipped = Math.min(this.#toSkip, bytes.length - at);
       this.#toSkip -= skipped;
       at += skipped;
+      if (this.#toSkip > 0) return whole;
+      whole = at;
       const end = bytes.indexOf(lineFeed, at);
-      if (this.#partial.length + (end < 0 ? bytes.length : end) - at > maxLineBytes) return false;
+      if (this.#partial.length + (end < 0 ? bytes.length : end) - at > maxLineBytes) return null;
       if (end < 0) {
         this.#partial = Buffer.concat([this.#partial, bytes.subarray(at)]);
-        return true;
+        return whole;
       }
       if (this.#partial.length === 0) this.#takeLine(bytes, at, end);
       else {

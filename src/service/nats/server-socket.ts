@@ -5,11 +5,12 @@ import { ProtocolWatch } from './protocol-watch.ts';
 import { fault, type SocketFault } from './socket-fault.ts';
 import { TcpChannel } from './tcp-channel.ts';
 import { webSocketChannel } from './web-socket-channel.ts';
+import { WholeMessages } from './whole-messages.ts';
 
 /** A connection to a server that looks like a WebSocket to the dial and to nats.ws. */
 export class ServerSocket implements WireSocket {
   /** These four are set or read by nats.ws. */
-  onmessage: ((event: { readonly data: Uint8Array }) => void) | null = null;
+  onmessage: ((event: { readonly data: ArrayBuffer }) => void) | null = null;
   onerror: ((event: { readonly message: string }) => void) | null = null;
   onclose: ((event: { readonly reason: string; readonly wasClean: boolean }) => void) | null = null;
   readonly bufferedAmount = 0;
@@ -17,6 +18,7 @@ export class ServerSocket implements WireSocket {
   readonly #channel: ByteChannel;
   readonly #listeners: { readonly type: string; readonly listener: (event: WireEvent) => void }[] = [];
   readonly #protocol = new ProtocolWatch((line) => this.#line(line));
+  readonly #messages = new WholeMessages();
   #isEncrypted = false;
   #isGreeted = false;
   #isSignedIn = false;
@@ -59,14 +61,17 @@ export class ServerSocket implements WireSocket {
     this.#end(this.#isGreeted ? null : this.#channel.stalled());
   }
 
-  #received(data: Uint8Array): void {
-    if (this.#isEnded) return;
-    if (!this.#protocol.feed(data)) {
+  #received(bytes: Uint8Array): number {
+    if (this.#isEnded) return 0;
+    const whole = this.#protocol.feed(bytes);
+    if (whole === null) {
       this.#end(fault('notClientPort', 'it does not speak the NATS protocol'));
-      return;
+      return 0;
     }
-    this.#emit({ type: 'message', data });
-    this.onmessage?.({ data });
+    this.#emit({ type: 'message', data: bytes });
+    const data = this.#messages.take(bytes, whole);
+    if (data !== null) this.onmessage?.({ data });
+    return data?.byteLength ?? 0;
   }
 
   #line(line: string): void {

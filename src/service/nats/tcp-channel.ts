@@ -1,7 +1,8 @@
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
+import { freeBytes } from '#service/free-bytes.ts';
 import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel.ts';
-import { givingWay, givingWayLate } from './give-way.ts';
+import { givingWay, givingWayLate, type Pass } from './give-way.ts';
 import { readGreeting, type ServerGreeting } from './greeting.ts';
 import { serverAddress } from './server-urls.ts';
 import { probeSilence } from './silence-probe.ts';
@@ -15,7 +16,7 @@ export class TcpChannel implements ByteChannel {
   #socket: Socket;
   #head = Buffer.alloc(0);
   #isOpen = false;
-  #pass = (bytes: Uint8Array) => this.events.received(bytes);
+  #pass: Pass = (bytes: Uint8Array) => this.events.received(bytes);
   /** The server has asked for a client certificate, and has not sent anything since the handshake. */
   #awaitsVerdict = false;
   #silence: NodeJS.Timeout | undefined;
@@ -36,7 +37,7 @@ export class TcpChannel implements ByteChannel {
   }
 
   send(bytes: Uint8Array): void {
-    if (this.#isOpen) this.#socket.write(bytes);
+    if (this.#isOpen) this.#socket.write(bytes, () => freeBytes(bytes));
   }
 
   close(): void {
@@ -90,7 +91,7 @@ export class TcpChannel implements ByteChannel {
 
   #open(greeting: Buffer, isEncrypted: boolean): void {
     this.#isOpen = true;
-    this.#pass = (this.route.isBulk ? givingWay : givingWayLate)(this.#socket, this.#pass);
+    this.#pass = (this.route.isBulk ? givingWay : givingWayLate)(this.#socket, (bytes) => this.events.received(bytes));
     this.events.opened(isEncrypted);
     this.events.received(greeting);
   }
