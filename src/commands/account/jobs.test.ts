@@ -96,6 +96,19 @@ describe('a job', () => {
     expect(await reading).toMatchObject({ revision: 1, end: null });
   });
 
+  it('reports its end at once, however recent its last response is', async () => {
+    const { clock, jobs, start, advance, finish } = world();
+    const id = start();
+    await jobs.read(id, 0, never);
+    advance();
+    let second: unknown = null;
+    void jobs.read(id, 1, never).then((news) => (second = news));
+    await clock.pass(10);
+    finish(null);
+    await clock.pass(0);
+    expect(second).toMatchObject({ end: { kind: 'done' } });
+  });
+
   it('batches updates, with a minimum interval between responses', async () => {
     const { clock, jobs, start, advance } = world();
     const id = start();

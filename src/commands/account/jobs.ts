@@ -133,9 +133,9 @@ export class Jobs {
     if (job === undefined) return null;
     this.#expect(id, job);
     job.readAfter = after;
-    if (job.revision <= after && job.end === null) await this.#news(job, signal);
+    if (job.revision <= after && job.end === null) await this.#wait(job, longPollTimeout, signal, () => true);
     const rest = job.end === null ? job.answeredAt + minResponseInterval - this.#clock.now() : 0;
-    if (rest > 0) await sleep(this.#clock, rest, signal);
+    if (rest > 0) await this.#wait(job, rest, signal, () => job.end !== null);
     if (job.turn && job.revision - after > bulkUpdates) await job.turn();
     const { revision, end } = job;
     const { report, upTo = revision } = job.report(after);
@@ -173,11 +173,12 @@ export class Jobs {
     this.#jobs.delete(id);
   }
 
-  async #news(job: RunningJob, signal: AbortSignal): Promise<void> {
+  /** Ends early at an update after which `isDue` holds. */
+  async #wait(job: RunningJob, ms: DurationMs, signal: AbortSignal, isDue: () => boolean): Promise<void> {
     const updated = new AbortController();
-    const wake = () => updated.abort();
+    const wake = () => isDue() && updated.abort();
     job.news.add(wake);
-    await sleep(this.#clock, longPollTimeout, AbortSignal.any([signal, updated.signal]));
+    await sleep(this.#clock, ms, AbortSignal.any([signal, updated.signal]));
     job.news.delete(wake);
   }
 }
