@@ -99,6 +99,7 @@ const owners = {
   'nats\\.ws': 'transport',
   'ws/': 'service',
   birpc: 'service',
+  'hash-wasm': 'service',
   'openid-client': 'service',
   'https-proxy-agent': 'service',
   '@tanstack/react-query': '(state|app)',

@@ -1,5 +1,7 @@
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
@@ -7,10 +9,11 @@ import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { serveCluster, type ClusterService } from '#scripts/service/for-cluster.ts';
 import { demoBuild } from '#scripts/setup/build.ts';
-import { askApp, createStream } from '#testing/account-api.ts';
+import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
 import { tarOf } from '#testing/backups.ts';
 import { chooseAction } from './support/action-menu.ts';
 import { goTo } from './support/console.ts';
+import { afterServices, startService } from './support/service.ts';
 import { ask } from './support/service-client.ts';
 import { expect, test } from './support/test.ts';
 
@@ -36,10 +39,14 @@ test.afterAll(async () => {
   await cluster.dispose();
 });
 
+function createBucket(bucket: string) {
+  const subjects = [`$O.${bucket}.C.>`, `$O.${bucket}.M.>`];
+  return createStream(cluster, { name: `OBJ_${bucket}`, subjects, allow_rollup_hdrs: true });
+}
+
 /** Creates an object store and chooses a file to upload to it. Returns the file's path. */
 async function chooseUpload(page: Page, bucket: string): Promise<string> {
-  const subjects = [`$O.${bucket}.C.>`, `$O.${bucket}.M.>`];
-  await createStream(cluster, { name: `OBJ_${bucket}`, subjects, allow_rollup_hdrs: true });
+  await createBucket(bucket);
   const path = test.info().outputPath('a file.bin');
   await writeFile(path, content);
   await page.goto(service.address);
@@ -84,6 +91,55 @@ test('an upload fails if its file has been deleted', async ({ page }) => {
   await press(page, 'Upload');
   await expect(page.getByTestId('upload-state')).toContainText('the file can no longer be read', { timeout: 45_000 });
 });
+
+/** Leads to a server. A connection that has received two thirds of the content gets the rest only after `goOn`. */
+async function startPausingRelay() {
+  const { promise: released, resolve: goOn } = Promise.withResolvers<null>();
+  const relay = createServer((near) => {
+    const far = connect(cluster.server('n1').clientPort, '127.0.0.1');
+    near.pipe(far);
+    for (const end of [near, far]) end.on('error', () => undefined);
+    near.on('close', () => far.destroy());
+    far.on('data', (bytes) => {
+      if (far.bytesRead < (content.length * 2) / 3) near.write(bytes);
+      else void released.then(() => near.write(bytes));
+    });
+  });
+  await once(relay.listen(0, '127.0.0.1'), 'listening');
+  afterServices(() => relay.close());
+  return { url: `nats://127.0.0.1:${String((relay.address() as AddressInfo).port)}`, goOn };
+}
+
+for (const digest of ['right', 'wrong']) {
+  test(`a download begins before its digest is known, and ends as it must if that is ${digest}`, async ({ page }) => {
+    await createBucket(digest);
+    const chunks = Array.from({ length: 30 }, (_, at) => content.toString('hex', at * 50_000, (at + 1) * 50_000));
+    const hash = createHash('sha256').update(digest === 'right' ? chunks.join('') : 'other');
+    const entry = { name: 'abc', nuid: 'id', size: content.length, digest: `SHA-256=${hash.digest('hex')}` };
+    await publishAsApp(cluster, `$O.${digest}.C.id`, ...chunks);
+    await publishAsApp(cluster, `$O.${digest}.M.${btoa('abc')}`, JSON.stringify(entry));
+    const relay = await startPausingRelay();
+    const own = await startService({ urls: [relay.url], login: cluster.logins.admin, accounts: [cluster.logins.app] });
+    const downloads: unknown[] = [];
+    page.on('download', (download) => downloads.push(download));
+    await page.goto(own.address);
+    await page.getByTestId('overview-sentence').waitFor();
+    await goTo(page, `objects/APP/${digest}`);
+    await page.getByTestId('object-row').click();
+    const download = await saveWith(page, 'Download');
+    const state = page.getByTestId('download-state');
+    await expect(state).toHaveAttribute('data-state', 'running');
+    relay.goOn(null);
+    if (digest === 'right') {
+      expect((await readFile(await download.path(), 'latin1')) === chunks.join('')).toBe(true);
+      await expect(state).toContainText('Digest verified');
+    } else {
+      expect(await download.failure()).not.toBeNull();
+      await expect(state).toContainText('digests do not match');
+    }
+    expect(downloads).toHaveLength(1);
+  });
+}
 
 test('a file is uploaded, backed up, restored and downloaded unchanged', async ({ page, request }) => {
   await chooseUpload(page, 'files');

@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { JsMsg } from 'nats.ws';
+import type { Checksums } from '#domain/base/files.ts';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import { isRecord } from '#lib/is-record.ts';
 import type { Result } from '#lib/result.ts';
@@ -10,7 +11,7 @@ import type { Transport } from './transport.ts';
 
 /**
  * Downloads an object. `take` is called with each chunk and the object's size, and the next chunk waits for it. The
- * digest is verified by the time this resolves. `null`: there is no such object.
+ * size and the digest are verified by the time this resolves. `null`: there is no such object.
  */
 export function getObject(
   transport: Transport,
@@ -18,6 +19,7 @@ export function getObject(
   { entry }: { readonly entry: string },
   take: (chunk: Uint8Array, size: number) => Promise<void>,
   signal: AbortSignal,
+  newHash: Checksums['sha256'] = () => sha256.create(),
 ): Promise<Result<{ readonly info: unknown } | null, StoreError>> {
   return runStoreOperation(transport, 'read', async (native) => {
     const info = await entryFields(jetstream(native, api), bucket, entry);
@@ -25,16 +27,20 @@ export function getObject(
     const { options, digest, size } = info;
     if (isRecord(options) && options['link']) throw new Error('a link to another object');
     if (typeof digest !== 'string' || !digest.startsWith(digestType)) throw new Error('unknown digest type');
-    if (size === 0) return { info };
-    const hash = sha256.create();
+    const hash = newHash();
+    let received = 0;
     const takeChunk = async ({ data }: JsMsg) => {
+      received += data.byteLength;
+      if (!Number.isInteger(size) || received > Number(size)) return false;
       hash.update(data);
-      await take(data, Number(size ?? 0));
+      await take(data, Number(size));
       return true;
     };
-    const subject = chunksSubject(bucket, chunksIdOf(info));
-    await readInOrder(native, { api, bucket }, subject, consumerOpts(), takeChunk, signal);
-    if (!isDigest(digest.slice(digestType.length), hash.digest())) {
+    if (size !== 0) {
+      const subject = chunksSubject(bucket, chunksIdOf(info));
+      await readInOrder(native, { api, bucket }, subject, consumerOpts(), takeChunk, signal);
+    }
+    if (received !== size || !isDigest(digest.slice(digestType.length), hash.digest())) {
       throw new Error('received a corrupt object, digests do not match');
     }
     return { info };

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { JetStreamClient } from 'nats.ws';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
-import type { FileSource } from '#domain/base/files.ts';
+import type { Checksums, FileSource } from '#domain/base/files.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { Result } from '#lib/result.ts';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
@@ -49,6 +49,7 @@ export function putObject(
   { entry, name, description, content, revision }: Upload,
   listener: UploadListener,
   signal: AbortSignal,
+  newHash: Checksums['sha256'] = () => sha256.create(),
 ): Promise<Result<unknown, StoreError>> {
   return runStoreOperation(transport, 'change', async (native) => {
     if (name === '') throw new Error('name cannot be empty');
@@ -58,7 +59,8 @@ export function putObject(
     // A link need not name any chunks.
     const oldId = old?.['nuid'] === undefined ? null : chunksIdOf(old);
     const id = nuid.next();
-    const sent = await sendChunks(client, chunksSubject(bucket, id), chunksOf(content, chunkSize, signal), listener);
+    const chunks = chunksOf(content, chunkSize, signal);
+    const sent = await sendChunks(client, chunksSubject(bucket, id), chunks, newHash(), listener);
     if (sent.size !== content.size) throw new Error('the file was not read in full');
     const kept = old?.['deleted'] === true ? null : old;
     const info = {
@@ -90,9 +92,9 @@ async function sendChunks(
   client: JetStreamClient,
   subject: string,
   chunks: AsyncIterable<Uint8Array>,
+  hash: ReturnType<Checksums['sha256']>,
   { begun, acknowledged }: UploadListener,
 ) {
-  const hash = sha256.create();
   const acks: Promise<void>[] = [];
   let count = 0;
   let size = 0;

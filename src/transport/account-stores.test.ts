@@ -121,6 +121,14 @@ it.each(['hex', 'base64', 'base64url'] as const)('a download is checked against 
   expect(await download('y')).toMatchObject({ ok: false, error: { code: 'refused' } });
 });
 
+it.each([0, 0.5, 2, undefined])('a download of one byte fails if its entry gives the size %s', async (size) => {
+  const digest = `SHA-256=${createHash('sha256').update('x').digest('hex')}`;
+  const { transport } = objectsWorld({ nuid: 'id', size, digest });
+  const take = vi.fn(() => Promise.resolve());
+  expect(await getObject(transport, place, upload, take, never)).toMatchObject({ error: { code: 'refused' } });
+  expect(take).toHaveBeenCalledTimes(size === 2 ? 1 : 0);
+});
+
 describe('an object whose entry could match the chunks of other objects', () => {
   it.each(['>', '*', 'a.>', '', ['>'], 7, null])('is not replaced: %j', async (nuid) => {
     const { client, transport } = objectsWorld({ nuid });

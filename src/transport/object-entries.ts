@@ -74,7 +74,8 @@ export async function readInOrder(
   const takeNext = async () => {
     const next = await messages.next();
     if (next.done || signal.aborted) throw new Error('the reading ended');
-    return (await take(next.value)) && next.value.info.pending > 0;
+    const { pending } = next.value.info;
+    return (await take(next.value)) && pending > 0;
   };
   try {
     for (;;) {

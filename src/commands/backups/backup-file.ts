@@ -2,7 +2,7 @@ import type { AccountQueries } from '#contract/contract.ts';
 import { ArchiveCheck } from '#domain/backups/archive-check.ts';
 import type { ArchiveContents, ArchiveFormat } from '#domain/backups/archive-reader.ts';
 import { maxBackupJsonBytes, type BackupFault, type BackupFolder, type ChosenFile } from '#domain/backups/backup.ts';
-import { maxBackupBytes, type FileSource } from '#domain/base/files.ts';
+import { maxBackupBytes, type Checksums, type FileSource } from '#domain/base/files.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { descriptionFamily, type BackupDescription } from '#wire/ops/backup.ts';
@@ -19,7 +19,7 @@ interface CheckedData extends ArchiveContents {
 }
 
 /** Bytes per read. */
-const readSize = 1024 * 1024;
+const readSize = 256 * 1024;
 
 export async function readBackup({
   files,
@@ -60,8 +60,9 @@ export async function checkData(
   data: FileSource,
   signal: AbortSignal,
   onProgress: (bytes: number) => void,
+  checksums?: Checksums,
 ): Promise<Result<CheckedData | null, BackupFault>> {
-  const check = new ArchiveCheck();
+  const check = new ArchiveCheck(checksums);
   return fromDisk(async () => {
     for (let at = 0; at < data.size; at += readSize) {
       if (signal.aborted) return ok(null);

@@ -50,7 +50,7 @@ export function backupJob(
   const tokens = apiSubject(deps.apiPrefix(account, domain), ['STREAM', 'SNAPSHOT', name]);
   if (!tokens.ok) return tokens;
   return ok(({ signal, changed }) => {
-    const backup = new Backup(backupName(name, new Date(deps.clock.now())), changed);
+    const backup = new Backup(backupName(name, new Date(deps.clock.now())), deps, changed);
     return {
       report: () => ({ report: backup.report }),
       run: () =>
@@ -66,7 +66,7 @@ export function backupJob(
 
 class Backup {
   #report: BackupReport;
-  readonly #check = new ArchiveCheck();
+  readonly #check: ArchiveCheck;
   #begun: SnapshotResponse | null = null;
   /** Why the snapshot request was rejected. */
   #refusal: AccountQueryError | null = null;
@@ -74,8 +74,10 @@ class Backup {
 
   constructor(
     name: string,
+    { checksums }: PipelineDeps,
     private readonly changed: () => void,
   ) {
+    this.#check = new ArchiveCheck(checksums);
     this.#report = {
       ...{ kind: 'backup', stage: 'asking', bytes: 0, unpacked: 0, holding: null, contents: null, fault: null },
       ...{ name, content: null },

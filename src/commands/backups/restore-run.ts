@@ -79,7 +79,8 @@ export class RestoreRun {
     const file = await openBackup(this.order.files);
     if (!file.ok) return this.#unusable(file.error);
     this.#update({ size: file.value.data.size });
-    const contents = await checkData(file.value.data, this.signal, (bytes) => this.#update({ bytes }));
+    const onProgress = (bytes: number) => this.#update({ bytes });
+    const contents = await checkData(file.value.data, this.signal, onProgress, this.deps.checksums);
     if (!contents.ok) return this.#unusable(contents.error);
     if (contents.value === null) return null;
     const { consumerSettings } = contents.value;

@@ -20,7 +20,7 @@ interface WantedObject {
   readonly name: string;
 }
 
-/** Downloads an object from a store, and hands it over once its digest is verified. */
+/** Downloads an object from a store, which is whole only once its digest is verified. */
 export function downloadJob(
   deps: PipelineDeps,
   args: BucketArgs & WantedObject,
@@ -36,7 +36,7 @@ export function downloadJob(
       report: () => ({ report: transfer.report }),
       run: () =>
         untilExpiry(transport, () =>
-          withSink(page, args, (sink) => download(transport, place, args, { transfer, sink }, signal)),
+          withSink(page, args, (sink) => download(deps, transport, place, args, { transfer, sink }, signal)),
         ),
       link: transport,
     };
@@ -44,6 +44,7 @@ export function downloadJob(
 }
 
 async function download(
+  { checksums }: PipelineDeps,
   transport: Transport,
   place: BucketAddress,
   wanted: WantedObject,
@@ -56,12 +57,13 @@ async function download(
   let bytes = 0;
   const take = async (chunk: Uint8Array, size: number) => {
     bytes += chunk.byteLength;
-    transfer.at(bytes, size);
     const written = Math.max(bytes, size) > maxDownloadBytes ? null : await sink.write(chunk);
     if (written?.ok === false) transfer.notStored(written.error);
     if (written?.ok !== true) unwanted.abort();
+    transfer.at(bytes, size, written?.ok ? sink.stream?.(size) : null);
   };
-  const got = await getObject(transport, place, wanted, take, AbortSignal.any([signal, unwanted.signal]));
+  const stopped = AbortSignal.any([signal, unwanted.signal]);
+  const got = await getObject(transport, place, wanted, take, stopped, checksums?.sha256);
   if (transfer.report.fault !== undefined) return { kind: 'unreadable' };
   if (unwanted.signal.aborted) return { kind: 'tooLarge', limitBytes: maxDownloadBytes };
   if (!got.ok) return clientFailure(got.error);

@@ -108,9 +108,9 @@ export class Transfer {
     return this.#report;
   }
 
-  at(bytes: number, size = this.#report.size): void {
+  at(bytes: number, size = this.#report.size, content: FinishedFile | null = null): void {
     // The last acknowledgement is for the object's entry, not for its data.
-    this.#report = { ...this.#report, bytes: Math.min(bytes, size), size };
+    this.#report = { ...this.#report, bytes: Math.min(bytes, size), size, content };
     this.changed();
   }
 

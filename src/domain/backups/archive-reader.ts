@@ -1,7 +1,7 @@
 import { isRecord } from '#lib/is-record.ts';
 import { count, type Count } from '#domain/base/count.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
-import type { ByteParser } from './byte-feeder.ts';
+import { varintEnd, type ByteParser } from './byte-feeder.ts';
 import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar.ts';
 
 /** The backup format: messages from 2.15 on, a tar of the store's files before. */
@@ -75,26 +75,25 @@ export function* readArchive(progress: ArchiveProgress, onConsumer: OnConsumer):
 /** Reads `state.json`, the consumers, each message, and a final all-zero entry (server/stream_backup.go, 2.15). */
 function* readMessages(progress: ArchiveProgress, onConsumer: OnConsumer): ByteParser<ArchiveFault> {
   for (;;) {
-    const nameLength = approximate(yield { kind: 'varint' });
-    const time = approximate(yield { kind: 'varint' });
-    const sequence = exact(yield { kind: 'varint' });
-    const headerSize = approximate(yield { kind: 'varint' });
-    const payloadSize = approximate(yield { kind: 'varint' });
-    const size = headerSize + payloadSize;
+    const head = yield { kind: 'varints', count: 5 };
+    const timeAt = varintEnd(head, 0);
+    const sequenceAt = varintEnd(head, timeAt);
+    const sizesAt = varintEnd(head, sequenceAt);
+    const nameLength = approximate(head, 0);
+    const sequence = exact(head, sequenceAt);
+    const size = approximate(head, sizesAt) + approximate(head, varintEnd(head, sizesAt));
     if (nameLength > maxNameLength || !Number.isSafeInteger(size)) return 'damaged';
-    if (nameLength === 0 && time === 0 && sequence === 0 && size === 0) break;
+    if (nameLength === 0 && approximate(head, timeAt) === 0 && sequence === 0 && size === 0) break;
     if (sequence !== 0) {
-      yield { kind: 'skip', bytes: nameLength };
       if (progress.messages > 0 && sequence <= progress.lastSeq) return 'damaged';
       if (progress.messages === 0) progress.firstSeq = sequence;
       progress.lastSeq = sequence;
       progress.messages += 1;
+      yield { kind: 'skip', bytes: nameLength + size };
     } else if (text(yield { kind: 'take', bytes: nameLength }).startsWith('consumers/')) {
       progress.consumers += 1;
       onConsumer(yield* readConsumer(size));
-      continue;
-    }
-    yield { kind: 'skip', bytes: size };
+    } else yield { kind: 'skip', bytes: size };
   }
   progress.ended = true;
   yield { kind: 'take', bytes: 1 };
@@ -178,14 +177,15 @@ function text(bytes: Uint8Array): string {
 }
 
 /** Rounds values beyond 2^53. */
-function approximate(varint: Uint8Array): number {
+function approximate(bytes: Uint8Array, start: number): number {
   let value = 0;
-  for (let at = varint.length - 1; at >= 0; at -= 1) value = value * 128 + ((varint[at] ?? 0) & 0x7f);
+  for (let at = varintEnd(bytes, start) - 1; at >= start; at -= 1) value = value * 128 + ((bytes[at] ?? 0) & 0x7f);
   return value;
 }
 
-function exact(varint: Uint8Array): Count {
-  const value = approximate(varint);
+function exact(bytes: Uint8Array, start: number): Count {
+  const value = approximate(bytes, start);
   if (Number.isSafeInteger(value)) return value;
+  const varint = bytes.subarray(start, varintEnd(bytes, start));
   return count(varint.reduceRight((sum, byte) => sum * 128n + BigInt(byte & 0x7f), 0n));
 }

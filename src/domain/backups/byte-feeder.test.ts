@@ -6,7 +6,7 @@ const bytes = (...values: readonly number[]) => new Uint8Array(values);
 function* readAll(got: number[][]): ByteParser<'done'> {
   got.push([...(yield { kind: 'take', bytes: 2 })]);
   yield { kind: 'skip', bytes: 3 };
-  got.push([...(yield { kind: 'varint' })]);
+  got.push([...(yield { kind: 'varints', count: 1 })]);
   got.push([...(yield { kind: 'take', bytes: 0 })]);
   got.push([...(yield { kind: 'take', bytes: 1 })]);
   return 'done';
@@ -51,7 +51,7 @@ describe('bytes fed to a reader', () => {
     const got: number[][] = [];
     const feed = new ByteFeeder(
       (function* (): ByteParser<'done'> {
-        got.push([...(yield { kind: 'varint' })]);
+        got.push([...(yield { kind: 'varints', count: 1 })]);
         return 'done';
       })(),
     );

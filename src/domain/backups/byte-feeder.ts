@@ -2,8 +2,8 @@
 export type ByteRequest =
   | { readonly kind: 'take'; readonly bytes: number }
   | { readonly kind: 'skip'; readonly bytes: number }
-  /** Up to and including the byte below 0x80 that ends a varint. */
-  | { readonly kind: 'varint' };
+  /** Up to and including the byte below 0x80 that ends the last of so many varints. */
+  | { readonly kind: 'varints'; readonly count: number };
 
 /** A parser that yields requests for bytes, and returns early on malformed input. */
 export type ByteParser<T> = Generator<ByteRequest, T, Uint8Array>;
@@ -59,11 +59,11 @@ export class ByteFeeder<T> {
         return rest < want.bytes ? null : want.bytes;
       case 'skip':
         return rest < want.bytes - this.#skipped ? null : want.bytes - this.#skipped;
-      case 'varint':
-        for (let size = 1; size <= rest; size += 1) {
-          if ((bytes[at + size - 1] ?? 0) < 0x80 || size === maxVarintBytes) return size;
-        }
-        return null;
+      case 'varints': {
+        let end = at;
+        for (let left = want.count; left > 0; left -= 1) end = varintEnd(bytes, end);
+        return end > bytes.length ? null : end - at;
+      }
     }
   }
 
@@ -72,6 +72,13 @@ export class ByteFeeder<T> {
     if (step.done === true) this.#result = step.value;
     this.#want = step.done === true ? null : step.value;
   }
+}
+
+/** Beyond the bytes if they end before it. */
+export function varintEnd(bytes: Uint8Array, start: number): number {
+  let end = start + 1;
+  while ((bytes[end - 1] ?? 0) >= 0x80 && end - start < maxVarintBytes) end += 1;
+  return end;
 }
 
 function joined(a: Uint8Array, b: Uint8Array): Uint8Array {

@@ -36,6 +36,21 @@ describe('an S2 block', () => {
     expect(unpack(9, ...literal('a'), ...copy1(8, 1))).toBe('aaaaaaaaa');
   });
 
+  test.prop([fc.array(fc.tuple(fc.stringMatching(/^[a-z]{1,60}$/), fc.nat(), fc.integer({ min: 4, max: 263 })))])(
+    'copies any length from any offset',
+    (steps) => {
+      let expected = '';
+      const tags = steps.flatMap(([letters, far, length]) => {
+        expected += letters;
+        const offset = 1 + (far % Math.min(expected.length, 80));
+        for (let left = 1 + length; left > 0; left -= 1) expected += expected.at(-offset)!;
+        const repeat = length < 8 ? [((length - 4) << 2) | 1, 0] : [(5 << 2) | 1, 0, length - 8];
+        return [...literal(letters), ...copy2(1, offset), ...repeat];
+      });
+      expect(unpack(expected.length, ...tags)).toBe(expected);
+    },
+  );
+
   it('repeats the last offset, including long lengths', () => {
     const again = (length: number, ...more: readonly number[]) => [(length << 2) | 1, 0, ...more];
     expect(unpack(12, ...literal('abcd'), ...copy1(4, 4), ...again(0))).toBe('abcdabcdabcd');

@@ -6,9 +6,10 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
   let from = start;
   let to = 0;
   let offset = 0;
-  const byte = (at: number) => block[at] ?? 0;
+  const source = wordsOf(block);
+  const target = wordsOf(into);
   while (from < block.length) {
-    const tag = byte(from);
+    const tag = block[from] ?? 0;
     let length = tag >> 2;
     if ((tag & 3) === 0) {
       // Literal: the length minus one is in the tag, or in up to four bytes after it.
@@ -17,13 +18,15 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
       from += 1 + extra;
       length += 1;
       if (length > into.length - to || length > block.length - from) return false;
-      into.set(block.subarray(from, from + length), to);
+      if (length > short || from + short > block.length || to + short > into.length)
+        into.set(block.subarray(from, from + length), to);
+      else copyWords(source, from, target, to, length);
       from += length;
       to += length;
       continue;
     }
     if ((tag & 3) === 1) {
-      const far = ((tag & 0xe0) << 3) | byte(from + 1);
+      const far = ((tag & 0xe0) << 3) | (block[from + 1] ?? 0);
       length &= 7;
       from += 2;
       if (far !== 0) offset = far;
@@ -35,21 +38,38 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
       }
       length += 4;
     } else {
-      const size = (tag & 3) === 2 ? 2 : 4;
+      const isNear = (tag & 3) === 2;
       length += 1;
-      offset = littleEndian(block, from + 1, size);
-      from += 1 + size;
+      from += isNear ? 3 : 5;
+      if (from > block.length) return false;
+      offset = isNear ? source.getUint16(from - 2, true) : source.getInt32(from - 4, true);
     }
-    if (from > block.length || offset === 0 || offset > to || length > into.length - to) return false;
-    if (offset >= length) into.copyWithin(to, to - offset, to - offset + length);
-    // The source overlaps the bytes being written.
-    else for (let at = 0; at < length; at += 1) into[to + at] = into[to + at - offset] ?? 0;
+    if (from > block.length || offset <= 0 || offset > to || length > into.length - to) return false;
+    if (length <= short && offset >= 4 && to + short <= into.length) copyWords(target, to - offset, target, to, length);
+    // If the source overlaps the bytes being written, each step doubles what there is to copy.
+    else
+      for (let at = 0; at < length; at += offset + at)
+        into.copyWithin(to + at, to - offset, to + Math.min(at, length - at - offset));
     to += length;
   }
   return to === into.length;
 }
 
 const longer = [0, 4, 256, 65_536];
+/** Up to this many bytes, a loop is faster than a call to the platform. */
+const short = 64;
+
+const wordsOf = ({ buffer, byteOffset, length }: Uint8Array) => new DataView(buffer, byteOffset, length);
+
+/** Copies 16 bytes a step, so up to 15 too many, which the next tags overwrite. */
+function copyWords(source: DataView, from: number, target: DataView, to: number, length: number): void {
+  for (let at = 0; at < length; at += 16) {
+    target.setInt32(to + at, source.getInt32(from + at, true), true);
+    target.setInt32(to + at + 4, source.getInt32(from + at + 4, true), true);
+    target.setInt32(to + at + 8, source.getInt32(from + at + 8, true), true);
+    target.setInt32(to + at + 12, source.getInt32(from + at + 12, true), true);
+  }
+}
 
 /** A block's decompressed length and the offset of its contents; `null` if the prefix is invalid. */
 export function unpackedLength(block: Uint8Array): { readonly length: number; readonly start: number } | null {

@@ -23,11 +23,11 @@ export class S2Reader {
   #begun = false;
   #damaged = false;
   #block = new Uint8Array(64 * 1024);
-  readonly #receive: (block: Uint8Array) => void;
 
-  constructor(receive: (block: Uint8Array) => void) {
-    this.#receive = receive;
-  }
+  constructor(
+    private readonly receive: (block: Uint8Array) => void,
+    private readonly checksum = crc32c,
+  ) {}
 
   /** Returns `false` if the input is corrupt or not S2; later input is then ignored. */
   push(bytes: Uint8Array): boolean {
@@ -95,10 +95,10 @@ export class S2Reader {
 
   #checked(contents: Uint8Array, block: Uint8Array): boolean {
     if (contents.length < checksumSize || block.length > maxBlockBytes) return false;
-    const crc = crc32c(block);
+    const crc = this.checksum(block);
     const masked = (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;
     if (littleEndian(contents, 0, checksumSize) !== masked) return false;
-    this.#receive(block);
+    this.receive(block);
     return true;
   }
 }

@@ -11,7 +11,7 @@ export interface FileSource {
   arrayBuffer(): Promise<ArrayBuffer>;
 }
 
-/** A file that waits on the service's disk. */
+/** A file on the service's disk. */
 export interface DownloadLink {
   /** Relative to the page. */
   readonly address: string;
@@ -21,6 +21,12 @@ export interface DownloadLink {
 /** A download or backup that the page can save. */
 export type FinishedFile = Blob | DownloadLink;
 
+/** Faster implementations than a page has. */
+export interface Checksums {
+  readonly sha256: () => { update(bytes: Uint8Array): unknown; digest(): Uint8Array };
+  readonly crc32c: (bytes: Uint8Array) => number;
+}
+
 /** Why the service could not store a download. */
 export type SinkFault = 'diskFull' | 'diskFailed';
 
@@ -28,6 +34,12 @@ export type SinkFault = 'diskFull' | 'diskFailed';
 export interface FileSink {
   /** Resolves once the bytes are stored, which paces the sender. */
   write(bytes: Uint8Array): Promise<Result<null, SinkFault>>;
+  /**
+   * In the service, lets a browser fetch a file of this size while the rest is written. Call it after a write. The
+   * browser gets the last byte only after `finish`, so a file that is discarded never arrives whole. From now on,
+   * the sink owns the bytes that it is given, and may store them later.
+   */
+  stream?(size: number): DownloadLink;
   /** `head` goes before everything that was written, for a format that starts with the size of its data. */
   finish(head?: Uint8Array<ArrayBuffer>): Promise<Result<FinishedFile, SinkFault>>;
   /** Frees what was written. */

@@ -109,7 +109,7 @@ export interface TransferReport {
   readonly size: number;
   /** Once finished: the uploaded object, or the downloaded one if its digest matches. */
   readonly object: ObjectRow | null;
-  /** The downloaded data, once finished. */
+  /** The downloaded data once it is finished, or the link that streams it. */
   readonly content: FinishedFile | null;
   /** Why the downloaded data could not be stored. */
   readonly fault?: SinkFault;

@@ -5,6 +5,8 @@ import { saveFile, saveFromLink } from '#ui/save-file.ts';
 
 /** Whether each file could be saved, so that returning to a screen does not save it again. */
 const attempts = new WeakMap<FinishedFile, Promise<boolean>>();
+/** Each report of a running download has its link anew. */
+const links = new Map<string, DownloadLink>();
 
 export interface SavedOnce {
   /** The last attempt failed, because the service no longer has the file. */
@@ -13,7 +15,8 @@ export interface SavedOnce {
 }
 
 /** Saves a file through the browser once, as soon as it is available. */
-export function useSaveOnce(content: FinishedFile | null, name: string): SavedOnce {
+export function useSaveOnce(reported: FinishedFile | null, name: string): SavedOnce {
+  const content = reported && firstOf(reported);
   const [expired, setExpired] = useState<FinishedFile | null>(null);
   useEffect(() => {
     if (content === null) return;
@@ -28,9 +31,17 @@ export function useSaveOnce(content: FinishedFile | null, name: string): SavedOn
 }
 
 export function saveOnce(content: FinishedFile, name: string): Promise<boolean> {
-  const attempt = attempts.get(content) ?? save(content, name);
-  attempts.set(content, attempt);
+  const first = firstOf(content);
+  const attempt = attempts.get(first) ?? save(first, name);
+  attempts.set(first, attempt);
   return attempt;
+}
+
+function firstOf(content: FinishedFile): FinishedFile {
+  if (!('address' in content)) return content;
+  const first = links.get(content.address) ?? content;
+  links.set(content.address, first);
+  return first;
 }
 
 async function save(content: FinishedFile, name: string): Promise<boolean> {

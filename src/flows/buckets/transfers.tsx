@@ -32,12 +32,12 @@ function Transfer({ kind, stream }: TransferProps) {
   const report = view.state === 'running' || view.state === 'ended' || view.state === 'lost' ? view.report : null;
   const content = report?.content ?? null;
   const name = report?.name ?? '';
-  // Saves a verified download to the browser's downloads, once.
-  const { isExpired } = useSaveOnce(content, name);
+  const saved = useSaveOnce(content, name);
   if (view.state === 'idle') return null;
   const isOver = view.state === 'ended' || view.state === 'lost';
   const failure = failureOf(view);
   const state = view.state === 'ended' ? view.end.kind : view.state;
+  const isExpired = saved.isExpired && state === 'done';
   const left = report?.left;
   const size = formatBytes(report?.size ?? 0);
   const values = { name: fullName(name), bytes: formatBytes(report?.bytes ?? 0) };

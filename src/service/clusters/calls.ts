@@ -51,8 +51,17 @@ export type Remote<Calls extends object> = Pick<BirpcReturn<Calls>, keyof Calls>
 
 /** What a `MessagePort` and a `Worker` have in common. */
 interface Port {
-  postMessage(message: unknown): void;
+  postMessage(message: unknown, transfer: ArrayBuffer[]): void;
   on(event: 'message', receive: (message: unknown) => void): unknown;
+}
+
+const movables = new WeakMap<object, ArrayBuffer>();
+
+/** Bytes that a call moves to the other side without a copy, if they are one of its arguments. */
+export function movable(length: number): Uint8Array {
+  const bytes = new Uint8Array(length);
+  movables.set(bytes, bytes.buffer);
+  return bytes;
 }
 
 /** Calls arrive in order. Those from the other side wait for `own`. */
@@ -60,7 +69,8 @@ export function linkOver<Other extends object>(port: Port, own: () => object): R
   return createBirpc<Other>(
     {},
     {
-      post: (message) => port.postMessage(message),
+      post: (message: { readonly a?: readonly object[] }) =>
+        port.postMessage(message, message.a?.flatMap((argument) => movables.get(argument) ?? []) ?? []),
       on: (receive) => void port.on('message', receive),
       // oxlint-disable-next-line typescript/consistent-type-assertions -- both sides take the names from this file
       resolver: async (name) => ((await Promise.resolve(own())) as Record<string, () => unknown>)[name],

@@ -10,6 +10,7 @@ import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import type { SessionHolder } from '#engine/session/session-holder.ts';
 import { systemClock } from '#engine/system-clock.ts';
 import { err, ok, type Result } from '#lib/result.ts';
+import { serviceChecksums } from '#service/checksums.ts';
 import { ClusterSession } from '#service/cluster-session.ts';
 import type { StartFailure } from '#service/failure.ts';
 import { AwaitedRanges } from '#service/files/awaited-ranges.ts';
@@ -94,6 +95,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     streaming: streaming.map(({ signIn }) => signIn),
     history,
     stateFault: state.fault,
+    checksums: await serviceChecksums(),
     contentBudget: new ContentLedger(deps.contentTotal, terminal),
     // The default is a tenth of the memory that the model of 10,000 streams takes.
     maxRecordingBytes: 1024 * 1024,

@@ -13,6 +13,8 @@ export interface FileCalls {
   readonly awaitedLength: (address: string) => number | null;
   readonly settleRange: (address: string, bytes: Uint8Array | null) => void;
   readonly download: (address: string, person: string) => Pick<KeptDownload, 'path' | 'head' | 'size'> | null;
+  /** See `DiskSink.readyBytes`. */
+  readonly readyBytes: (address: string, person: string, sent: number) => Promise<number | null>;
   readonly noteDownload: (address: string, person: string, stage: 'fetched' | 'saved') => void;
 }
 
@@ -24,6 +26,7 @@ export function fileCalls({ awaited, downloads }: ServiceFiles): FileCalls {
       const kept = downloads.at(address, person);
       return kept ? { path: kept.path, head: kept.head, size: kept.size } : null;
     },
+    readyBytes: async (address, person, sent) => (await downloads.at(address, person)?.readyBytes(sent)) ?? null,
     noteDownload(address, person, stage) {
       const kept = downloads.at(address, person);
       if (kept === undefined) return;

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -6,7 +7,7 @@ import { join } from 'node:path';
 import { MessageChannel } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { waitFor } from '#scripts/cluster/wait.ts';
-import { err } from '#lib/result.ts';
+import { err, ok } from '#lib/result.ts';
 import { FakeLinkClock } from '#testing/fakes/fake-link.ts';
 import { temporaryFolder } from '#testing/state-folder.ts';
 import { linkOver } from '#service/clusters/calls.ts';
@@ -36,8 +37,10 @@ async function world(room = 1000, folder = join(temporaryFolder(), 'downloads'))
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
+  const begin = (address: string, init?: RequestInit) =>
+    fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${address}`, init);
   async function ask(address: string, init?: RequestInit) {
-    const response = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${address}`, init);
+    const response = await begin(address, init);
     const text = await response.text();
     await Promise.all(served);
     return { status: response.status, headers: Object.fromEntries(response.headers), text };
@@ -48,7 +51,7 @@ async function world(room = 1000, folder = join(temporaryFolder(), 'downloads'))
     const link = await sink.finish();
     return link.ok && 'address' in link.value ? link.value.address : link;
   }
-  return { clock, folder, warnings, downloads, awaited, stored, ask, offer };
+  return { clock, folder, warnings, downloads, awaited, stored, begin, ask, offer };
 }
 
 describe('a download', () => {
@@ -121,6 +124,38 @@ describe('a download', () => {
     await downloads.close();
     expect(await offer('data')).toEqual(err('diskFailed'));
     expect(warnings).toEqual([expect.stringContaining('ENOENT')]);
+  });
+});
+
+describe('a download that is streamed', () => {
+  const content = new Uint8Array(randomBytes(3_000_000));
+
+  /** Writes all bytes, and reads as many as a browser may have before the file is finished. */
+  async function begun() {
+    const at = await world(content.length);
+    const sink = at.downloads.openDownload('ann');
+    await sink.write(content.slice(0, 10));
+    const link = sink.stream!(content.length);
+    const reader = (await at.begin(link.address)).body!.getReader();
+    await sink.write(content.slice(10));
+    let received = Buffer.alloc(0);
+    while (received.length < content.length - 1) received = Buffer.concat([received, (await reader.read()).value!]);
+    expect(received.equals(content.subarray(0, -1))).toBe(true);
+    return { ...at, sink, link, reader };
+  }
+
+  it('gets its last byte when it is finished', async () => {
+    const { sink, link, reader } = await begun();
+    expect(await sink.finish()).toEqual(ok(link));
+    expect([...(await reader.read()).value!]).toEqual([content.at(-1)]);
+    expect(await reader.read()).toMatchObject({ done: true });
+  });
+
+  it('breaks off when it is discarded, and cannot be fetched again', async () => {
+    const { sink, link, reader, ask, stored } = await begun();
+    await sink.discard();
+    await expect(reader.read()).rejects.toThrow('terminated');
+    expect([(await ask(link.address)).status, stored()]).toEqual([404, []]);
   });
 });
 

@@ -1,13 +1,14 @@
-import { open } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { buffer } from 'node:stream/consumers';
-import { pipeline } from 'node:stream/promises';
-import type { Remote } from '#service/clusters/calls.ts';
+import { movable, type Remote } from '#service/clusters/calls.ts';
+import { freeBytes } from '#service/free-bytes.ts';
 import { end } from '#service/http/reply.ts';
-import { errorCode, unlessMissing } from '#service/state/files.ts';
+import { unlessMissing } from '#service/state/files.ts';
 import type { FileCalls } from './file-calls.ts';
 
 const expired = 'This download is no longer available. Start it again in Conclave.';
+/** Bytes of a download that are in memory at a time. */
+const partBytes = 1024 * 1024;
 
 /** Handles an admitted request for a file's address. With `?check`, a page asks whether a download is still there. */
 export async function serveFileRequest(
@@ -33,7 +34,7 @@ async function receiveRange(
   const length = await files.awaitedLength(address);
   // Node reads exactly as many bytes as this header announces.
   if (length !== null && request.headers['content-length'] === String(length)) {
-    await files.settleRange(address, await buffer(request).catch(() => null));
+    await files.settleRange(address, await bodyOf(request, length).catch(() => null));
     response.writeHead(204).end();
     return;
   }
@@ -44,6 +45,17 @@ async function receiveRange(
     length === null ? 404 : 400,
     'The service did not ask for these bytes.',
   );
+}
+
+async function bodyOf(request: AsyncIterable<Uint8Array>, length: number): Promise<Uint8Array | null> {
+  const body = movable(length);
+  let received = 0;
+  for await (const part of request) {
+    body.set(part, received);
+    received += part.byteLength;
+    freeBytes(part);
+  }
+  return received === length ? body : null;
 }
 
 async function sendDownload(
@@ -68,15 +80,46 @@ async function sendDownload(
       // The page's link names the file, so no name from the cluster reaches a header.
       'Content-Disposition': 'attachment',
       'Content-Length': download.size,
+      // Without a strong validator, Chromium keeps a file that ends too early as if it were whole.
+      ETag: `"${String(download.size)}"`,
       'Cache-Control': 'no-store',
     });
     response.write(download.head);
-    await pipeline(file.createReadStream(), response);
+    const size = download.size - download.head.byteLength;
+    if (!(await sendFile(file, size, (sent) => files.readyBytes(address, person, sent), response))) return;
+    response.end();
     await files.noteDownload(address, person, 'saved');
-  } catch (error) {
-    // The user has cancelled the download.
-    if (errorCode(error) !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
   } finally {
+    // This tells the browser that the file is not whole.
+    if (!response.writableEnded) response.destroy();
     await file.close();
   }
+}
+
+/** Follows a file as it grows. `false`: it was discarded, or the user has cancelled the download. */
+async function sendFile(
+  file: FileHandle,
+  size: number,
+  readyBytes: (sent: number) => Promise<number | null>,
+  response: ServerResponse,
+): Promise<boolean> {
+  const part = new Uint8Array(Math.min(size, partBytes));
+  for (let sent = 0, ready = 0; sent < size;) {
+    if (sent === ready) ready = (await readyBytes(sent)) ?? sent;
+    const { bytesRead } = await file.read(part, 0, Math.min(part.byteLength, ready - sent), sent);
+    if (bytesRead === 0 || !(await isWritten(part.subarray(0, bytesRead), response))) return false;
+    sent += bytesRead;
+  }
+  return true;
+}
+
+/** Resolves when the response no longer needs the bytes. A write to a socket that is closing never calls back. */
+function isWritten(bytes: Uint8Array, response: ServerResponse): Promise<boolean> {
+  return new Promise((resolve) => {
+    const onClose = () => resolve(false);
+    response.once('close', onClose).write(bytes, (error) => {
+      response.off('close', onClose);
+      resolve(!error);
+    });
+  });
 }

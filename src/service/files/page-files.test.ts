@@ -9,11 +9,11 @@ import { AwaitedRanges } from './awaited-ranges.ts';
 import { PageFiles } from './page-files.ts';
 
 const mebibyte = 1024 * 1024;
-const content = randomBytes(12 * mebibyte + 5);
+const content = randomBytes(24 * mebibyte + 5);
 const whole = { file: 3, start: 0, end: content.length };
 
-/** A page that sends what it is asked for, or one that never does. */
-function world(isResponding = true) {
+/** A page that sends what it is asked for, or one that never does. A proxy refuses more than `maxBody` bytes. */
+function world(isResponding = true, maxBody = Infinity) {
   const clock = new FakeLinkClock();
   const awaited = new AwaitedRanges(clock);
   const reads: Extract<FileMessage, { type: 'read' }>[] = [];
@@ -21,7 +21,8 @@ function world(isResponding = true) {
   const files = new PageFiles(awaited, clock, (message) => {
     if (message.type === 'release') return void released.push(message.file);
     reads.push(message);
-    if (isResponding) awaited.at(message.address)?.settle(content.subarray(message.range.start, message.range.end));
+    const body = new Uint8Array(content.subarray(message.range.start, message.range.end));
+    if (isResponding) awaited.at(message.address)?.settle(body.length > maxBody ? null : body);
   });
   const asked = () => reads.reduce((sum, { range }) => sum + range.end - range.start, 0);
   return { clock, awaited, files, reads, released, asked };
@@ -40,8 +41,25 @@ describe("a page's file", () => {
     }
     expect(Buffer.concat(parts).equals(content)).toBe(true);
     expect(asked()).toBe(content.length);
-    expect(Math.max(...ahead)).toBeGreaterThanOrEqual(4 * mebibyte);
-    expect(Math.max(...ahead)).toBeLessThanOrEqual(5 * mebibyte);
+    expect(Math.max(...ahead)).toBeGreaterThanOrEqual(8 * mebibyte);
+    expect(Math.max(...ahead)).toBeLessThanOrEqual(12 * mebibyte);
+  });
+
+  it('is read through a proxy that takes only 1 MiB at a time', async () => {
+    const { files, reads } = world(true, mebibyte);
+    const file = files.fileAt(whole);
+    const parts: Buffer[] = [];
+    for (let at = 0; at < file.size; at += 300_000) parts.push(await bytesOf(file.slice(at, at + 300_000)));
+    expect(Buffer.concat(parts).equals(content)).toBe(true);
+    const refused = reads.filter(({ range }) => range.end - range.start > mebibyte);
+    expect(refused.at(-1)!.range.end).toBeLessThan(content.length / 2);
+  });
+
+  it('gives each of several reads at a time its bytes', async () => {
+    const file = world().files.fileAt(whole);
+    const starts = Array.from({ length: 20 }, (_, index) => index * 100_000);
+    const parts = await Promise.all(starts.map((at) => bytesOf(file.slice(at, at + 100_000))));
+    expect(Buffer.concat(parts).equals(content.subarray(0, 2_000_000))).toBe(true);
   });
 
   it('is not read ahead when the reads jump', async () => {
