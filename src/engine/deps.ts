@@ -6,6 +6,7 @@ import type { Checksums } from '#domain/base/files.ts';
 import type { StreamingSignIn } from '#domain/streaming/system/system.ts';
 import type { Result } from '#lib/result.ts';
 import type { ConnectOptions, LinkProblem, Transport } from '#transport/transport.ts';
+import type { AccountMemory, AccountMemoryDeps } from './modules/actions/account-memory.ts';
 import type { EngineEntry, FromEngine, ToEngine } from './protocol.ts';
 import type { EngineModule, ModuleContext } from './session/module.ts';
 import type { KeyStore } from './sign-in/key-store.ts';
@@ -33,6 +34,8 @@ export interface EngineDeps {
   readonly streaming?: readonly StreamingSignIn[];
   /** The stores belong to one cluster, which the service's label names. A browser's are for any that it visits. */
   readonly isLabelled?: boolean;
+  /** Only the service connects accounts again that have no credentials. */
+  readonly rememberAccounts?: (deps: AccountMemoryDeps) => AccountMemory;
   readonly clusters: KnownClusterStore;
   readonly inventory: InventoryStore;
   readonly audit: AuditStore;

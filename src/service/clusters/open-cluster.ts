@@ -34,6 +34,7 @@ import { withFacts, type Terminal } from '#service/terminal.ts';
 import type { WebhookSetup } from '#service/webhook/setup.ts';
 import { readWebhookState, Webhook } from '#service/webhook/webhook.ts';
 import type { ClusterSetup } from './read-clusters.ts';
+import { RememberedAccounts } from './remembered-accounts.ts';
 
 export interface ClusterDeps {
   /** Used by no other cluster. */
@@ -88,6 +89,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     ...stored.stores,
     audit: withActionLog(stored.stores.audit, terminal, clock),
     isLabelled: true,
+    rememberAccounts: (deps) => new RememberedAccounts(deps),
     entry: 'full',
     build,
     clock,

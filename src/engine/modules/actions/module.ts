@@ -16,16 +16,16 @@ import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import { LeadershipsModule } from '#engine/modules/leaderships/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { StreamingModule } from '#engine/modules/streaming/module.ts';
+import type { AccountMemory } from './account-memory.ts';
 import { exclusiveRunner } from './exclusive.ts';
-import { RememberedAccounts } from './remembered-accounts.ts';
 
 /** All that changes a cluster or reads an account's contents. Its code is loaded on first use, and never if read-only. */
 export class ActionsModule implements EngineModule {
   /** `null` until first use. */
   loaded: Commands | null = null;
   readonly #exclusively: CommandDeps['exclusively'];
-  /** `null` without the service, and for a user that cannot add connections. */
-  readonly #remembered: RememberedAccounts | null;
+  /** Only in the service, and not for a user that cannot add connections. */
+  readonly #remembered: AccountMemory | undefined;
   readonly #stopped = new AbortController();
 
   constructor(private readonly context: ModuleContext) {
@@ -34,8 +34,7 @@ export class ActionsModule implements EngineModule {
       () => `conclave-change-${clusterKey(context.clusterName)}`,
     );
     const connections = async () => (await this.commands())?.accounts ?? null;
-    const remembers = context.engine.isLabelled === true && !context.tenancy;
-    this.#remembered = remembers ? new RememberedAccounts({ ...context, connections }) : null;
+    if (!context.tenancy) this.#remembered = context.engine.rememberAccounts?.({ ...context, connections });
     // The commands publish what earlier sessions owe the audit stream.
     if (context.request.audit) this.commands().catch(context.onError);
   }
@@ -91,7 +90,8 @@ export class ActionsModule implements EngineModule {
       const ran = await commands.run(plan, signal, asker, service);
       if (!ran.ok) return err({ code: 'refused', reason: ran.error });
       modules.get(ActivityModule).activity.action(plan, ran.value, clock.now(), asker.person);
-      onChange();
+      // A run shows its steps itself, many at a time.
+      if (!asker.run) onChange();
       return ran;
     });
   }

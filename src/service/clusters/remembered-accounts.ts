@@ -1,17 +1,9 @@
 import * as v from 'valibot';
-import type { Commands } from '#commands/create-commands.ts';
 import { accountId, type AccountId } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { AccountSignIn } from '#domain/session/access/identity.ts';
 import { Serial } from '#lib/serial.ts';
-import type { ModuleContext } from '#engine/session/module.ts';
-
-type Connections = Pick<Commands['accounts'], 'connect' | 'own'>;
-
-export interface RememberedAccountsDeps extends Pick<ModuleContext, 'clock' | 'documents' | 'onError'> {
-  /** `null`: the session is read-only or has ended. */
-  readonly connections: () => Promise<Connections | null>;
-}
+import type { AccountMemory, AccountMemoryDeps } from '#engine/modules/actions/account-memory.ts';
 
 const kind = { name: 'anonymous-accounts', version: 1 };
 const entrySchema = v.object({
@@ -26,8 +18,8 @@ const firstPause: DurationMs = 2000;
 const longestPause: DurationMs = 120_000;
 
 /** The accounts that the service connects to without credentials, in this session and in later ones. */
-export class RememberedAccounts {
-  readonly #deps: RememberedAccountsDeps;
+export class RememberedAccounts implements AccountMemory {
+  readonly #deps: AccountMemoryDeps;
   /** `null`: forgotten in this session, whatever the document says. */
   readonly #entries = new Map<AccountId, Entry | null>();
   readonly #storing = new Serial();
@@ -39,7 +31,7 @@ export class RememberedAccounts {
   #dueAt = 0;
   #pause = firstPause;
 
-  constructor(deps: RememberedAccountsDeps) {
+  constructor(deps: AccountMemoryDeps) {
     this.#deps = deps;
   }
 
@@ -56,7 +48,6 @@ export class RememberedAccounts {
     return this.#change(account, null);
   }
 
-  /** Call with every model. Connects the accounts that have no connection. Never rejects. */
   async restore(): Promise<void> {
     const { clock, documents, onError } = this.#deps;
     if (this.#isRestoring || clock.now() < this.#dueAt || documents() === null) return;
