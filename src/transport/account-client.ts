@@ -2,7 +2,8 @@ import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
 import type { Clock } from '#domain/base/clock.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import type { ServerLink } from './link.ts';
+import { shortLivedBytes } from '#lib/short-lived-bytes.ts';
+import type { ReplyInbox, ServerLink } from './link.ts';
 import { onAbort } from './listeners.ts';
 import { rawMessage, type RawMessage } from './message-reader.ts';
 import { MsgHdrsImpl } from './nats-library.ts';
@@ -109,39 +110,70 @@ export function sendOnce(
   message: ClientMessage,
   deadlineMs: DurationMs,
 ): Promise<Result<Uint8Array, TransportError>> {
+  return new Promise((resolve) => sendEachOnce(transport, clock, [message], deadlineMs, resolve));
+}
+
+/** The same for messages that share a deadline. `onAnswer` is called exactly once for each, in any order. */
+export function sendEachOnce(
+  transport: Transport,
+  clock: Pick<Clock, 'after'>,
+  messages: readonly ClientMessage[],
+  deadlineMs: DurationMs,
+  onAnswer: (answer: Result<Uint8Array, TransportError>) => void,
+): void {
   const connected = nativeOf(transport);
-  if (!connected.ok) return Promise.resolve(connected);
+  if (!connected.ok) {
+    messages.forEach(() => onAnswer(connected));
+    return;
+  }
   const { link } = connected.value;
-  return once<Result<Uint8Array, TransportError>>((end) => {
-    const unknown = () => end(err({ code: 'outcomeUnknown' }));
-    const inbox = openReplyInbox(link, transport.inbox(), {
-      message: ({ noResponders, payload }) => end(noResponders ? err({ code: 'noResponders' }) : ok(payload)),
+  const waiting = new Map<ReplyInbox, Subject>();
+  const undo: Unsubscribe[] = [];
+  const end = (inbox: ReplyInbox, answer: Result<Uint8Array, TransportError>) => {
+    if (!waiting.delete(inbox)) return;
+    inbox.close();
+    if (waiting.size === 0) for (const one of undo) one();
+    onAnswer(answer);
+  };
+  const unknown = err({ code: 'outcomeUnknown' } as const);
+  const giveUp = () => waiting.forEach((_, inbox) => end(inbox, unknown));
+  const ownInbox = () => transport.inbox();
+  for (const message of messages) {
+    const inbox: ReplyInbox = openReplyInbox(link, ownInbox, {
+      message: ({ noResponders, payload }) => end(inbox, noResponders ? err({ code: 'noResponders' }) : ok(payload)),
       // The message may still have arrived. Only the response cannot come back.
-      denied: unknown,
+      denied: () => end(inbox, unknown),
     });
-    const undo = [
-      inbox.close,
-      link.onDenied((denied) => denied === message.subject && end(err({ code: 'denied', operation: 'publish' }))),
-      link.onEnd(unknown),
-      clock.after(deadlineMs, unknown),
-    ];
+    waiting.set(inbox, message.subject);
     const error = publishOver(transport, connected.value, message, inbox.subject);
-    if (error !== null) end(err(error));
-    return undo;
-  });
+    if (error !== null) end(inbox, err(error));
+  }
+  if (waiting.size === 0) return;
+  undo.push(
+    link.onDenied((denied) =>
+      waiting.forEach(
+        (subject, inbox) => subject === denied && end(inbox, err({ code: 'denied', operation: 'publish' })),
+      ),
+    ),
+    clock.after(deadlineMs, giveUp),
+  );
+  // Last, because it calls at once if the link has ended.
+  undo.push(link.onEnd(giveUp));
 }
 
 /** Returns why the message was not sent, or `null`. */
 export function publishOver(
   transport: Transport,
   { link, native }: NativeLink,
-  message: ClientMessage,
+  { subject, body, headers: lines }: ClientMessage,
   reply: Subject | null,
 ): TransportError | null {
-  if (sizeOf(message) > link.maxPayload) return { code: 'requestTooLarge', limitBytes: link.maxPayload };
-  const options = { ...(reply === null ? {} : { reply }), ...headersOption(message.headers) };
-  const isSent = isPublished(() => native.publish(message.subject, message.body, options));
-  return isSent ? null : { code: 'notLive', state: transport.state };
+  const headers = lines.length === 0 ? undefined : new VerbatimHeaders(lines);
+  // The server's limit applies to headers and body together.
+  if (body.length + (headers?.block.length ?? 0) > link.maxPayload)
+    return { code: 'requestTooLarge', limitBytes: link.maxPayload };
+  const options = { reply: reply ?? '', ...(headers && { headers }) };
+  return isPublished(() => native.publish(subject, body, options)) ? null : { code: 'notLive', state: transport.state };
 }
 
 /** Pulls a consumer's next messages, once. Each is delivered to this client and no other. */
@@ -258,28 +290,22 @@ export function headersOf(message: Msg): MsgHdrs | null | undefined {
   }
 }
 
-function headersOption(lines: ClientHeaderLines): { readonly headers?: MsgHdrs } {
-  return lines.length === 0 ? {} : { headers: new VerbatimHeaders(lines) };
-}
-
 /** The library's own encoding would trim the values and group repeated names. */
 class VerbatimHeaders extends MsgHdrsImpl {
-  constructor(private readonly lines: ClientHeaderLines) {
+  readonly block: Uint8Array;
+
+  constructor(lines: ClientHeaderLines) {
     super();
-    // The library checks each line here.
-    for (const [name, value] of lines) this.append(name, value);
+    let text = 'NATS/1.0\r\n';
+    for (const [name, value] of lines) {
+      // The library checks each line here.
+      this.append(name, value);
+      text += `${name}: ${value}\r\n`;
+    }
+    this.block = shortLivedBytes(`${text}\r\n`);
   }
 
   override encode(): Uint8Array {
-    return headerBlockOf(this.lines);
+    return this.block;
   }
-}
-
-function headerBlockOf(lines: ClientHeaderLines): Uint8Array {
-  return new TextEncoder().encode(`NATS/1.0\r\n${lines.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`);
-}
-
-/** The size as the server counts it: its limit applies to headers and body together. */
-function sizeOf({ body, headers }: ClientMessage): number {
-  return body.byteLength + (headers.length === 0 ? 0 : headerBlockOf(headers).byteLength);
 }

@@ -74,7 +74,7 @@ class Exchange {
     const { gzip = false, signal, enough } = this.options;
     const aborted = () => this.#fail({ code: 'aborted' });
     const finish = () => this.#finish();
-    const replies = openReplyInbox(link, inbox, {
+    const replies = openReplyInbox(link, () => inbox, {
       message: (message) => this.#take(message),
       denied: () => this.#fail({ code: 'denied', operation: 'subscribe' }),
     });

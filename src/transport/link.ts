@@ -12,7 +12,7 @@ export interface ServerLink {
   /** The client library's own connection, for the client operations in `account-client`. */
   readonly native: NatsConnection | null;
   /** Not for pulled messages, which arrive under their own subjects. */
-  readonly sharedInbox?: { open(handler: LinkHandler): ReplyInbox | null };
+  readonly sharedInbox?: { readonly isDenied?: boolean; open(handler: LinkHandler): ReplyInbox | null };
   /** The server has refused a subscription on this link, because the connection had as many as it may. */
   readonly isLimited: boolean;
   /** Calls `listener` for each such refusal. The server does not say which subscription it was. */

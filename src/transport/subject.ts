@@ -36,8 +36,18 @@ const maxLength = 2048;
  */
 export function subject(...parts: readonly (string | Wildcard)[]): Subject {
   if (parts.length === 0) throw new SubjectError('a subject has at least one token');
-  const text = parts.map((part, index) => token(part, index === parts.length - 1)).join('.');
-  if (new TextEncoder().encode(text).length > maxLength) throw new SubjectError('the subject is too long');
+  return ifShortEnough(parts.map((part, index) => token(part, index === parts.length - 1)).join('.'));
+}
+
+/** A subject without wildcards, and one more token. */
+export function below(root: Subject, last: string): Subject {
+  return ifShortEnough(`${root}.${token(last, true)}`);
+}
+
+function ifShortEnough(text: string): Subject {
+  // No character takes more than three bytes, and encoding is slow.
+  if (3 * text.length > maxLength && new TextEncoder().encode(text).length > maxLength)
+    throw new SubjectError('the subject is too long');
   return text as Subject;
 }
 

@@ -53,13 +53,13 @@ export function refusable<T>(name: string, decoder: (reply: ReplyFields) => T): 
   const decode = (value: unknown): Decoded<T> =>
     attempt(name, value, () => {
       const reply = fields(value);
-      const refusal = optional(reply, 'error', refusalOf(name, serverOf(value)), null);
+      const refusal = optional(reply, 'error', refusalOf(name, value), null);
       return refusal === null ? ok(decoder(reply)) : err({ kind: 'refused', refusal });
     });
   return { name, decode, read: (payload) => read(name, payload, decode) };
 }
 
-function refusalOf(what: string, server: ServerName | null): Decoder<Refusal> {
+function refusalOf(what: string, reply: unknown): Decoder<Refusal> {
   return (value) => {
     const error = fields(value);
     return {
@@ -67,7 +67,7 @@ function refusalOf(what: string, server: ServerName | null): Decoder<Refusal> {
       code: optional(error, 'code', integer, 0),
       errorCode: optional(error, 'err_code', integer, null),
       description: optional(error, 'description', text, ''),
-      server,
+      server: serverOf(reply),
     };
   };
 }

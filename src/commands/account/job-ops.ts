@@ -12,7 +12,7 @@ import { downloadJob } from '#commands/buckets/download.ts';
 import { Jobs, type JobStarter } from './jobs.ts';
 import { keysJob } from '#commands/buckets/keys-job.ts';
 import { watchJob } from '#commands/live-subjects/watch-job.ts';
-import { publishMany, seriesWindow } from '#commands/publishing/publish.ts';
+import { publishMany, seriesWindow } from '#commands/publishing/series.ts';
 import { restoreJob } from '#commands/backups/restore.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 import { uploadJob } from '#commands/buckets/upload.ts';
@@ -78,7 +78,7 @@ export async function lastUpdate(page: QueryingPage, job: JobId): Promise<JobUpd
 async function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Queried<JobStarter> {
   switch (order.kind) {
     case 'publishMany':
-      return publishMany(deps, order.args);
+      return publishMany(deps, order.args, page);
     case 'keys':
       return keysJob(deps, order.args, page);
     case 'watch':

@@ -6,12 +6,13 @@
 import { channelOver, JetStreamClient, type ApiChannel, type Queried } from '#collect/jetstream/client.ts';
 import { notFound } from '#collect/jetstream/errors.ts';
 import type { StreamConfigResult } from '#domain/account/queries.ts';
+import type { AuditLog } from '#domain/actions/audit/log.ts';
 import type { Holder } from '#domain/actions/commands/command.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { streamSince, type StreamIdentity } from '#domain/cluster/model/identity.ts';
 import { err, ok } from '#lib/result.ts';
-import { publishOver, pull, sendOnce } from '#transport/account-client.ts';
+import { publishOver, pull, sendEachOnce, sendOnce } from '#transport/account-client.ts';
 import { writeKeys } from '#transport/account-keys.ts';
 import { putObject } from '#transport/account-objects.ts';
 import { uploadRestoreData } from '#transport/account-restore.ts';
@@ -74,7 +75,9 @@ export function asRun<Deps extends PipelineDeps>(deps: Deps): Deps {
 
 /** For a run whose steps are actions with an audit entry each. Only other runs stand in their way. */
 export function asStepOf<Deps extends PipelineDeps>(deps: Deps, run: Holder | undefined): Deps {
-  return run ? { ...deps, runOn: (stream) => deps.runOn?.(stream, run) } : deps;
+  if (!run) return deps;
+  const audit: AuditLog = { ...deps.audit, keep: (entry) => deps.audit.keep(entry, true) };
+  return { ...deps, audit, runOn: (stream) => deps.runOn?.(stream, run) };
 }
 
 /** A new group has to elect the leader that responds, and a purge of many messages rewrites files (ms). */
@@ -93,6 +96,7 @@ export function senderOf({ senders, apiPrefix }: PipelineDeps) {
     request: (api: ApiAddress, tokens: readonly string[], body: string, deadline = changeDeadline) =>
       new JetStreamClient(channel(api)).request(tokens, body, streamReply, deadline),
     sendOnce,
+    sendEachOnce,
     publishOver,
     openPipe,
     pull,

@@ -54,7 +54,7 @@ export async function sendAndListen(
   const undo: Unsubscribe[] = [];
   const ended: Queried<null> = new Promise((end) => {
     const unknown = () => end(err({ kind: 'outcomeUnknown' }));
-    const inbox = openReplyInbox(link, transport.inbox(), {
+    const inbox = openReplyInbox(link, () => transport.inbox(), {
       message: (response) => take(response) && end(ok(null)),
       denied: unknown,
     });

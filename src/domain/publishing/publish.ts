@@ -123,10 +123,10 @@ export function publicationHeaders(
     ['Nats-Expected-Last-Subject-Sequence', lastSubjectSequence === null ? null : String(lastSubjectSequence)],
     ['Nats-TTL', typeof ttl === 'number' ? `${ttl}s` : ttl],
   ];
-  return [...own.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])), ...headers];
+  return own.filter((line): line is HeaderLines[number] => line[1] !== null).concat(headers);
 }
 
 /** Expands a template's placeholders. `time` is in the machine-readable format used elsewhere in the interface. */
 export function fillTemplate(text: string, { n, time }: { readonly n: number; readonly time: string }): string {
-  return text.replace(/\{\{(n|time)\}\}/g, (_, mark: string) => (mark === 'n' ? String(n) : time));
+  return text.replaceAll('{{n}}', String(n)).replaceAll('{{time}}', () => time);
 }

@@ -14,7 +14,8 @@ export interface AuditLog {
   readonly entries: () => readonly AuditEntry[];
   /**
    * Saves the entry, and resolves when its action may be sent. In a browser that is on success, failure or timeout. In
-   * the service it is only once the entry is on disk: otherwise this rejects or stays pending.
+   * the service it is only once the entry is on disk: otherwise this rejects or stays pending. The entry of a run's step is
+   * shown with the next model, and any other at once.
    */
-  readonly keep: (entry: AuditEntry) => Promise<void>;
+  readonly keep: (entry: AuditEntry, isOfStep?: boolean) => Promise<void>;
 }
