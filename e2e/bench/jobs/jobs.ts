@@ -63,7 +63,7 @@ const search = (title: string, limit: number, fill: Job['fill'], streamOfCli?: s
 /** The CLI leaves a server with up to two more than its third. */
 async function isBalanced({ cluster, settings }: Lab): Promise<boolean> {
   const led = Map.groupBy((await sampleServers(cluster)).streams.values(), ({ leader }) => leader);
-  return !led.has('') && led.values().every(({ length }) => length <= settings.count / 3 + 2);
+  return !led.has('') && led.values().every(({ length }) => length <= (1.05 * settings.count) / 3 + 2);
 }
 
 const metricsToken = 'token-of-this-benchmark';
@@ -299,7 +299,10 @@ export const jobs: Readonly<Record<string, Job>> = {
         path: 'placement?view=balance',
         async prepare(page) {
           await button(page, 'Balance leaders…').click();
-          return button(page, `Move ${Math.floor((lab.settings.count * 2) / 3)} leaders`);
+          // The plan leaves a difference of a few per cent alone.
+          const most = Math.floor((lab.settings.count * 2) / 3);
+          const counts = Array.from({ length: Math.ceil(most / 30) }, (_, fewer) => most - fewer);
+          return button(page, new RegExp(`^Move (${counts.join('|')}) leaders$`));
         },
         until: `[data-testid="leader-plan"]${ended}`,
         shows: 'Done:',
