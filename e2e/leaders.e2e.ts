@@ -9,7 +9,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('leaders move off a server one at a time, and the servers confirm it', { tag: '@verify' }, async ({ page }) => {
+test('leaders move off a server, and the servers confirm it', { tag: '@verify' }, async ({ page }) => {
   await openHealthy(page, world);
   // Pick the leader of a replicated stream.
   const before = (await sampleServers(world.cluster)).streams;

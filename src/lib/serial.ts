@@ -28,3 +28,16 @@ export class Serial {
     return this.idle();
   }
 }
+
+/**
+ * Runs a task once for all who ask before it begins, and never twice at a time. Nobody gets the result of a run that began
+ * before they asked.
+ */
+export function shared<T>(task: () => Promise<T>, serial = new Serial()): () => Promise<T> {
+  let next: Promise<T> | null = null;
+  return () =>
+    (next ??= serial.run(() => {
+      next = null;
+      return task();
+    }));
+}

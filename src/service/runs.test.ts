@@ -1,9 +1,10 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { maxActiveRuns } from '#engine/modules/runs/module.ts';
+import { maxActiveRuns, RunsModule } from '#engine/modules/runs/module.ts';
 import { createCommands } from '#commands/create-commands.ts';
 import type { OpName } from '#contract/contract.ts';
 import type { Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { subjectOf } from '#domain/actions/commands/subject.ts';
+import { maxStepsAtOnce } from '#domain/actions/steps/run-steps.ts';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import type { Run, RunControl } from '#domain/runs/run.ts';
 import type { CommandFactory } from '#engine/deps.ts';
@@ -22,6 +23,7 @@ import { concealFrom } from './guard/conceal.ts';
 import { fileHistoryStore } from './state/history-store.ts';
 
 const keyOf = (name: string, account = 'ACME') => streamKey(domainName(''), accountId(account), streamName(name));
+const many = Array.from({ length: maxStepsAtOnce + 2 }, (_, index) => keyOf(`S${index}`));
 const basis = { leader: null, members: [] };
 const verified: Outcome = { kind: 'verified', result: { kind: 'done' }, tookMs: 1 };
 const purge = (streams = ['A', 'B', 'C'].map((name) => keyOf(name)), resumes: string | null = null) => ({
@@ -89,26 +91,46 @@ async function service(disk = { folder: temporaryFolder(), clusters: memoryKnown
       control: ({ id, task }: Run, control: RunControl) => ask('controlRun', { id, kind: task.kind, control }),
     };
   };
-  const finish = (outcome: Outcome = verified) => {
-    sent.at(-1)!.end(outcome);
+  const finish = (outcome: Outcome = verified, at = -1) => {
+    sent.at(at)!.end(outcome);
     return advance(0);
   };
   return { disk, holder, sent, advance, finish, as, ann: as('ann'), bob: as('bob') };
 }
 
 describe('a bulk action', () => {
-  it('goes on without its page, one step at a time, in the name of its person', async () => {
+  it('goes on without its page, in the name of its person', async () => {
     const { ann, bob, sent, finish } = await service();
     await ann.ask('startBulk', purge());
+    expect(sent).toHaveLength(1);
     await finish();
-    expect(sent).toMatchObject([
-      { name: 'A', person: 'ann' },
-      { name: 'B', person: 'ann' },
-    ]);
+    expect(sent).toMatchObject(['A', 'B', 'C'].map((name) => ({ name, person: 'ann' })));
     expect(bob.runs()).toMatchObject([{ person: 'ann', state: 'running', progress: { done: 1, of: 3 } }]);
     await finish();
-    await finish();
+    await finish(verified, 1);
     expect(bob.runs()).toMatchObject([{ state: 'done', controls: [] }]);
+  });
+
+  it('holds the stream of each step under way, and shows a problem in one of them although it was cancelled', async () => {
+    const { holder, ann, sent, finish } = await service();
+    await ann.ask('startBulk', purge(many));
+    await finish();
+    const held = () => many.filter((stream) => holder.session!.modules!.get(RunsModule).holderOf(stream));
+    expect(held()).toEqual(many.slice(1, 1 + maxStepsAtOnce));
+    await ann.control(ann.runs()[0]!, 'cancel');
+    await finish({ kind: 'notVerified', reason: 'timeout' });
+    expect([ann.runs()[0]!.state, held()]).toEqual(['cancelling', many.slice(1, maxStepsAtOnce)]);
+    for (const { end } of sent) end(verified);
+    await finish();
+    expect(ann.runs()).toMatchObject([{ state: 'stopped', progress: { done: maxStepsAtOnce } }]);
+    expect([sent.length, held()]).toEqual([1 + maxStepsAtOnce, []]);
+  });
+
+  it('is on disk with its first step before that is sent', async () => {
+    const first = await service();
+    await first.ann.ask('startBulk', purge());
+    const { bob } = await service(first.disk);
+    expect([first.sent.length, bob.steps(bob.runs()[0]!)]).toEqual([1, ['stopped', 'waiting', 'waiting']]);
   });
 
   it.each([
@@ -147,9 +169,9 @@ describe('a bulk action', () => {
     expect(await ann.control({ ...ann.runs()[0]!, task: { kind: 'streamStepDown' } }, 'cancel')).toBe(false);
   });
 
-  it('is paused after a crash, with its last step unverified, and sends nothing', async () => {
+  it('is paused after a crash, with the steps under way unverified, and sends nothing', async () => {
     const first = await service();
-    await first.ann.ask('startBulk', purge());
+    await first.ann.ask('startBulk', purge(many));
     await first.finish();
     const { bob, sent } = await service(first.disk);
     const [run] = bob.runs();
@@ -159,7 +181,10 @@ describe('a bulk action', () => {
       state: 'interrupted',
       progress: { done: 1 },
     });
-    expect([bob.steps(run!), sent]).toEqual([['verified', 'stopped', 'waiting'], []]);
+    expect([bob.steps(run!), sent]).toEqual([
+      ['verified', ...Array<string>(maxStepsAtOnce).fill('stopped'), 'waiting'],
+      [],
+    ]);
     await bob.control(run!, 'cancel');
     expect((await service(first.disk)).bob.runs()).toEqual([]);
   });

@@ -39,7 +39,7 @@ interface Entry {
  * gets as many minutes to itself as pay for it.
  */
 export class EchoLedger {
-  #entries: readonly Entry[] = [];
+  #entries: Entry[] = [];
   /** Entered for admitted reads whose replies are still to come. */
   #prepaid: Entry = { at: 0, bytes: 0 };
   readonly #latest = new Map<EchoKind, Entry>();
@@ -72,7 +72,8 @@ export class EchoLedger {
     const paid = Math.min(bytes, this.#credit(at));
     this.total += bytes;
     this.#prepaid = { at: this.#prepaid.at, bytes: this.#credit(at) - paid };
-    if (bytes > paid) this.#entries = [...this.#current(at), { at, bytes: bytes - paid }];
+    // A run has thousands of replies, so the old entries are not looked for with each.
+    if (bytes > paid && this.#entries.push({ at, bytes: bytes - paid }) % 256 === 0) this.#entries = this.#current(at);
   }
 
   /** Whether the read may be sent now. If not, it keeps its turn for as long as it asks every few seconds. */
@@ -131,7 +132,7 @@ export class EchoLedger {
     return Math.abs(now - this.#prepaid.at) > patience ? 0 : this.#prepaid.bytes;
   }
 
-  #current(now: number): readonly Entry[] {
+  #current(now: number): Entry[] {
     // A second longer, because an admitted read is stored only when it is answered.
     return this.#entries.filter(
       ({ at, bytes }) => Math.abs(now - at) < 1000 + minute * Math.max(1, bytes / this.#usable),

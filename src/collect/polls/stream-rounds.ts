@@ -9,6 +9,7 @@ import type { Priority } from '#collect/rounds/heavy-request-queue.ts';
 import { maxReplicasPerRequest } from '#collect/rounds/periods.ts';
 import { accountStreams, configuration, placement, summary, type ReadDepth } from '#collect/rounds/requests.ts';
 import type { RoundResult, RoundSpec } from '#collect/rounds/round.ts';
+import { shared } from '#lib/serial.ts';
 import { ListPace } from './list-pace.ts';
 import { ReplySizes } from './reply-sizes.ts';
 import type { FreshScope, ShownStreams, StreamSource } from './stream-source.ts';
@@ -45,6 +46,8 @@ export class StreamRounds implements StreamSource {
   readonly #sizes: ReplySizes;
   readonly #whole: WholeAccounts;
   readonly #pace: ListPace;
+  /** No server reports the replicas of one stream alone, so all who wait for the same account share a read. */
+  readonly #urgentReads = new Map<string, () => Promise<ReadonlySet<ServerName>>>();
   #configuredAt = 0;
   #isPlaced = false;
   #broken = 0;
@@ -77,9 +80,7 @@ export class StreamRounds implements StreamSource {
       const cost = part ? await lookups.read(part) : null;
       budget.charge(cost ?? (await this.#whole.read(priority, account)));
     }
-    const result = await this.#account(priority, account, this.#depthOf(account, true), true);
-    budget.charge(this.#costOf(result));
-    return result.answered;
+    return this.#readNow(priority, account, this.#depthOf(account, true));
   }
 
   async changed(accounts: ReadonlySet<AccountId> | null, shown: ShownStreams): Promise<boolean> {
@@ -87,7 +88,7 @@ export class StreamRounds implements StreamSource {
     if (accounts !== null && (accounts.size <= 3 || !this.fitsOneRequest)) {
       for (const account of accounts) {
         const depth = shown.accounts.has(account) ? this.#depthOf(account, true) : 'streams';
-        budget.charge(this.#costOf(await this.#account(0, account, depth, true)));
+        await this.#readNow(0, account, depth);
       }
       return true;
     }
@@ -149,6 +150,19 @@ export class StreamRounds implements StreamSource {
     );
   }
 
+  #readNow(priority: Priority, account: AccountId, depth: ReadDepth): Promise<ReadonlySet<ServerName>> {
+    const key = `${priority} ${depth} ${account}`;
+    const read =
+      this.#urgentReads.get(key) ??
+      shared(async () => {
+        const result = await this.#account(priority, account, depth, true);
+        this.#deps.budget.charge(this.#costOf(result));
+        return result.answered;
+      });
+    this.#urgentReads.set(key, read);
+    return read();
+  }
+
   async #isAtRest(account: AccountId, { streams, whole }: ShownStreams): Promise<boolean> {
     const { index, probes } = this.#deps;
     const own = streams.filter((stream) => streamPlace(stream).account === account);
@@ -176,8 +190,10 @@ export class StreamRounds implements StreamSource {
   async #account(priority: Priority, account: AccountId, depth: ReadDepth, urgent = false): Promise<AccountResult> {
     const { index, lane, round, signal } = this.#deps;
     if (signal.aborted) return { answered: new Set(), bytes: 0, tookMs: 0 };
-    const ask = () => round({ ...accountStreams(account, depth), urgent });
-    return urgent && index.replicaCountOf(account) < lightReplicaLimit ? ask() : lane.run(priority, ask);
+    const spec = accountStreams(account, depth);
+    return urgent && index.replicaCountOf(account) < lightReplicaLimit
+      ? round({ ...spec, urgent })
+      : lane.run(priority, () => round({ ...spec, urgent: urgent && 'whole' }));
   }
 
   /** Polls accounts in batches, each no larger than a request for all streams may be. */

@@ -36,6 +36,7 @@ export class ModelHost {
   #assess = () => noAssessment;
   readonly #deps: ModelHostDeps;
   #facts = emptyFacts();
+  #assembled: ClusterFacts | null = null;
   #state: ModelState = initialModelState(emptyInventory());
   #cancel: Cancel | null = null;
   #due = Number.POSITIVE_INFINITY;
@@ -56,6 +57,11 @@ export class ModelHost {
 
   get model(): ClusterModel | null {
     return this.#state.model;
+  }
+
+  /** Whether there are facts that the model lacks. */
+  get isBehind(): boolean {
+    return this.#assembled !== this.#facts;
   }
 
   /** Sets where each model gets what Conclave knows beyond the observations. */
@@ -118,6 +124,7 @@ export class ModelHost {
     this.assessment = this.#assess();
     const next = advanceModel(previous, this.#facts, this.#deps.clock.now(), this.assessment);
     this.#state = next;
+    this.#assembled = this.#facts;
     if (next.inventory !== previous.inventory) this.#deps.onInventory(next.inventory);
     this.#deps.onModel(next.model);
   }

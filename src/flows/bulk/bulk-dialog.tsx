@@ -37,7 +37,7 @@ const sizes = Array.from({ length: maxStreamReplicas }, (_, at) => ({
 }));
 
 /**
- * One plan and one confirmation for many streams. They then run one at a time until the first problem.
+ * One plan and one confirmation for many streams. They then run until the first problem.
  * A retry is a new plan for those that are left, to be confirmed again.
  */
 export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogProps) {

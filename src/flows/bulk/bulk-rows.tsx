@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import type { SequenceStepState } from '#domain/actions/steps/run-steps.ts';
 import type { Plan } from '#domain/actions/commands/command.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -45,37 +46,45 @@ function reasonOf(t: Translate, answer: PlannedStream['answer']): string | null 
   return permit.kind === 'refused' ? t(`refusals:${permit.reason}`) : null;
 }
 
+interface StreamStepProps {
+  readonly stream: StreamModel;
+  readonly plan: Plan;
+  readonly state?: SequenceStepState | undefined;
+}
+
 interface StreamStepsProps {
-  readonly steps: readonly { readonly stream: StreamModel; readonly plan: Plan }[];
+  readonly steps: readonly StreamStepProps[];
   readonly states: readonly SequenceStepState[];
 }
 
 /** The streams of the run, each with its share of the consequences, and then with its progress. */
 export function StreamSteps({ steps, states }: StreamStepsProps) {
-  const { t } = useTranslation();
   return (
     <ul className="empty:hidden">
-      {steps.map(({ stream, plan }, at) => {
-        const state = states[at] ?? { kind: 'waiting' };
-        return (
-          <li
-            key={stream.key}
-            data-testid="bulk-step"
-            data-state={state.kind}
-            className="flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5 [&_.truncate]:whitespace-normal"
-          >
-            <StreamPath stream={stream} />
-            {state.kind === 'waiting' ? (
-              <span className="text-text-2">{describeShare(t, plan)}</span>
-            ) : (
-              <Status {...stepStatus(t, state)} />
-            )}
-          </li>
-        );
-      })}
+      {steps.map((step, at) => (
+        <StreamStep key={step.stream.key} {...step} state={states[at]} />
+      ))}
     </ul>
   );
 }
+
+const StreamStep = memo(function StreamStep({ stream, plan, state = { kind: 'waiting' } }: StreamStepProps) {
+  const { t } = useTranslation();
+  return (
+    <li
+      data-testid="bulk-step"
+      data-state={state.kind}
+      className="flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5 [&_.truncate]:whitespace-normal"
+    >
+      <StreamPath stream={stream} />
+      {state.kind === 'waiting' ? (
+        <span className="text-text-2">{describeShare(t, plan)}</span>
+      ) : (
+        <Status {...stepStatus(t, state)} />
+      )}
+    </li>
+  );
+});
 
 export function StreamPath({ stream: { accountName, name, domain } }: { readonly stream: StreamModel }) {
   return (

@@ -20,26 +20,30 @@ export interface PlannedStream {
 }
 
 const rateLimitDelay: DurationMs = 500;
+const plansAtOnce = 20;
 
-/** Plans one stream after another, once: a plan may cost the cluster a request. Returns those planned so far. */
+/** Plans a few streams at a time, each once: a plan may cost the cluster a request. Returns those planned so far. */
 export function useBulkPlans(order: BulkOrder): readonly PlannedStream[] {
   const calls = useCommand();
   const plan = useEffectEvent((command: Command, signal: AbortSignal) => calls.plan(command, signal));
   const [made, setMade] = useState<{ readonly of: BulkOrder; readonly planned: readonly PlannedStream[] } | null>(null);
   useEffect(() => {
     const ended = new AbortController();
+    const planOne = async (stream: StreamModel): Promise<PlannedStream> => {
+      const ask = () => plan(bulkCommand(order.action, stream.key), ended.signal);
+      let answer = await ask();
+      // The service's rate limit says nothing about the stream, so it is no reason to leave it out.
+      while (!answer.ok && answer.error.code === 'tooMany' && !ended.signal.aborted) {
+        await new Promise((resolve) => setTimeout(resolve, rateLimitDelay));
+        answer = await ask();
+      }
+      return { stream, answer: answer.ok ? ok(asStepOfRun(answer.value)) : answer };
+    };
     void (async () => {
       const all: PlannedStream[] = [];
-      for (const stream of order.streams) {
-        const ask = () => plan(bulkCommand(order.action, stream.key), ended.signal);
-        let answer = await ask();
-        // The service's rate limit says nothing about the stream, so it is no reason to leave it out.
-        while (!answer.ok && answer.error.code === 'tooMany' && !ended.signal.aborted) {
-          await new Promise((resolve) => setTimeout(resolve, rateLimitDelay));
-          answer = await ask();
-        }
+      while (all.length < order.streams.length) {
+        all.push(...(await Promise.all(order.streams.slice(all.length, all.length + plansAtOnce).map(planOne))));
         if (ended.signal.aborted) return;
-        all.push({ stream, answer: answer.ok ? ok(asStepOfRun(answer.value)) : answer });
         setMade({ of: order, planned: [...all] });
       }
     })();

@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import type { LeaderMove } from '#domain/actions/leaders/leaders.ts';
 import type { SequenceStep, SequenceStepState } from '#domain/actions/steps/run-steps.ts';
 import { formatRateParts, joinValueAndUnit } from '#text/format.ts';
@@ -14,11 +15,16 @@ export interface LeaderStepRowProps {
   readonly move: LeaderMove | null;
   /** Whether the request names the new leader, rather than leaving it to the election. */
   readonly steers: boolean;
-  readonly state: SequenceStepState;
+  readonly state: SequenceStepState | undefined;
 }
 
 /** One leader move: its group, old and new leader, and progress. */
-export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps) {
+export const LeaderStepRow = memo(function LeaderStepRow({
+  step,
+  move,
+  steers,
+  state = { kind: 'waiting' },
+}: LeaderStepRowProps) {
   const { t } = useTranslation();
   const { mark, word } = stepStatus(t, state);
   const from = <Name text={step.from} />;
@@ -67,4 +73,4 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
       </div>
     </li>
   );
-}
+});

@@ -20,7 +20,7 @@ export interface LeadersDialogProps {
   readonly onClose: () => void;
 }
 
-/** Shows the whole plan, then runs the step-downs one at a time until the first problem. */
+/** Shows the whole plan, then runs the step-downs until the first problem. */
 export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const { t } = useTranslation();
   const { loaded, plan, steps, metaLeads, unread, steers, inaccessible } = useLeaderPlan(away);
@@ -69,7 +69,7 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
                 step={step}
                 move={shown.plan.moves[index] ?? null}
                 steers={steers}
-                state={shown.states[index] ?? { kind: 'waiting' }}
+                state={shown.states[index]}
               />
             ))}
           </ul>

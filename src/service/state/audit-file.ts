@@ -9,9 +9,9 @@ import { putFile } from './put-file.ts';
 
 /** One file of the audit log: a JSON line for each state of an entry, of which the last one counts. */
 
-/** Resolves once the entry is on disk. */
-export function appendEntry(path: string, entry: AuditEntry): Promise<void> {
-  return appendLines(path, `${printable(JSON.stringify(entry, tagBigInt))}\n`);
+/** Resolves once the entries are on disk. */
+export function appendEntries(path: string, entries: readonly AuditEntry[]): Promise<void> {
+  return appendLines(path, entries.map((entry) => `${printable(JSON.stringify(entry, tagBigInt))}\n`).join(''));
 }
 
 /** Yields `null` for a damaged line. */

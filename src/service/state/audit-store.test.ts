@@ -38,6 +38,19 @@ describe('the audit log on disk', () => {
     expect(await store.load('../~a')).toEqual([]);
   });
 
+  it('has each of many entries on disk, in order, when its own write ends', async () => {
+    const { store, december } = setUp();
+    const put = async (one: AuditEntry) => {
+      await store.put('a', one);
+      expect(readFileSync(december, 'utf8')).toContain(lines([one]));
+    };
+    const all = Array.from({ length: 20 }, (_, index) => entry(index));
+    const writes = all.slice(0, 10).map(put);
+    await new Promise((resolve) => setImmediate(resolve));
+    await Promise.all([...writes, ...all.slice(10).map(put)]);
+    expect(readFileSync(december, 'utf8')).toBe(lines(all));
+  });
+
   it('loads the newest 1,000 entries across months, each in its latest state', async () => {
     const { store, folder, december } = setUp();
     const all = Array.from({ length: 3100 }, (_, index) => entry(index, index < 2500 ? '2026-11-30' : '2026-12-01'));

@@ -4,7 +4,7 @@ import { auditIdsToEvict, maxAuditEntries, type AuditEntry } from '#domain/actio
 import type { Clock } from '#domain/base/clock.ts';
 import type { AuditStore } from '#engine/storage/audit-store.ts';
 import { Serial } from '#lib/serial.ts';
-import { appendEntry, readEntries, removeLinesBefore } from './audit-file.ts';
+import { appendEntries, readEntries, removeLinesBefore } from './audit-file.ts';
 import { causeOf, folderClosed, unlessMissing } from './files.ts';
 import { safeName } from './safe-name.ts';
 import { diskOf } from './state-disk.ts';
@@ -35,6 +35,8 @@ export class FileAuditStore implements AuditStore {
   readonly #warnings = new Set<string>();
   /** By id, the entries whose latest write failed. The engine repeats those, but not at a stop. */
   readonly #unwritten = new Map<string, { readonly cluster: string; readonly entry: AuditEntry }>();
+  /** By path, the entries whose write has not begun. They share it, because waiting for the disk takes the most time. */
+  readonly #batches = new Map<string, { readonly entries: AuditEntry[]; readonly written: Promise<void> }>();
 
   constructor(deps: FileAuditStoreDeps) {
     this.#deps = deps;
@@ -61,18 +63,12 @@ export class FileAuditStore implements AuditStore {
 
   put(cluster: string, entry: AuditEntry): Promise<void> {
     const path = join(this.#deps.folder, `${safeName(cluster)}.${monthOf(entry.at)}.jsonl`);
-    return this.#serial.run(async () => {
-      try {
-        const append = () => appendEntry(path, entry);
-        await (diskOf(path)?.attempt(path, append) ?? append());
-        this.#unwritten.delete(entry.id);
-      } catch (error) {
-        this.#unwritten.set(entry.id, { cluster, entry });
-        this.#warnOnce(`${path} could not be written (${causeOf(error)}). No action is sent until it can be.`);
-        throw error;
-      }
-      await this.#prune(path);
+    const batch = this.#batches.getOrInsertComputed(path, () => {
+      const entries: AuditEntry[] = [];
+      return { entries, written: this.#serial.run(() => this.#write(cluster, path, entries)) };
     });
+    batch.entries.push(entry);
+    return batch.written;
   }
 
   /** Removes what is too old or too much. This also happens after each write. */
@@ -84,6 +80,20 @@ export class FileAuditStore implements AuditStore {
     await this.#serial.idle();
     for (const { cluster, entry } of this.#unwritten.values()) this.put(cluster, entry).catch(() => undefined);
     await this.#serial.close(folderClosed);
+  }
+
+  async #write(cluster: string, path: string, entries: readonly AuditEntry[]): Promise<void> {
+    this.#batches.delete(path);
+    try {
+      const append = () => appendEntries(path, entries);
+      await (diskOf(path)?.attempt(path, append) ?? append());
+      for (const { id } of entries) this.#unwritten.delete(id);
+    } catch (error) {
+      for (const entry of entries) this.#unwritten.set(entry.id, { cluster, entry });
+      this.#warnOnce(`${path} could not be written (${causeOf(error)}). No action is sent until it can be.`);
+      throw error;
+    }
+    await this.#prune(path);
   }
 
   /** Never rejects, and never removes the last lines of the file that was just `written`. */

@@ -3,7 +3,6 @@ import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
 import type { IncidentLog } from '#domain/cluster/incidents/log.ts';
 import { saveLag } from '#domain/cluster/lag/saved.ts';
-import { isBulk, type Run } from '#domain/runs/run.ts';
 import type { SessionHistory } from '#engine/modules/history/module.ts';
 import type { HistoryKeeper } from '#engine/storage/history-store.ts';
 import { archivePart, savedArchive } from './archive-part.ts';
@@ -13,7 +12,7 @@ import type { HistoryPart } from './history-format.ts';
 import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts.ts';
 import { readHistory, restoreHistory, type EarlierHistory } from './history-restore.ts';
 import { findingsPart, incidentsPart, savedIncidents } from './incidents-part.ts';
-import { runsPart, savedRuns } from './runs-part.ts';
+import { runsPart, savedRuns, statesOf } from './runs-part.ts';
 import { savedTrends, trendsPart, weeksPart } from './trends-part.ts';
 
 /** The least time between two saves of a part (ms). */
@@ -76,10 +75,10 @@ export class FileHistoryKeeper implements HistoryKeeper {
       return true;
     };
 
-    // At once after each step of a bulk action, or a crash would offer streams again that are done.
+    // At once with each step of a bulk action, or a crash would offer streams again that are done.
     const { rows: runs } = history.runs;
-    const states = statesOf(runs);
-    if (isDue(runsPart, states === this.#runStates ? intervals.events : 0, runs))
+    const states = statesOf(history.runs);
+    if (isDue(runsPart, states === this.#runStates ? intervals.events : 0, runs, states))
       this.#write(runsPart, null, savedRuns(history.runs));
     this.#runStates = states;
 
@@ -132,7 +131,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #saveRuns(): Promise<void> {
     const { runs, evacuation } = this.#session;
     if (evacuation.run?.state !== this.#evacuationState) this.#saveEvacuation(evacuation.run);
-    const states = statesOf(runs.rows);
+    const states = statesOf(runs);
     if (states !== this.#runStates) this.#write(runsPart, null, savedRuns(runs));
     this.#runStates = states;
     return this.#files.settled();
@@ -166,8 +165,4 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #write<Head, Item>(part: HistoryPart<Head, Item>, head: NoInfer<Head>, items?: Iterable<NoInfer<Item>>): void {
     this.#files.write(this.#cluster, part, head, items);
   }
-}
-
-function statesOf(runs: ReadonlyMap<string, Run>): string {
-  return [...runs.values()].map(({ id, task, state, progress }) => [id, state, isBulk(task) && progress.done]).join();
 }

@@ -2,7 +2,16 @@ import * as v from 'valibot';
 import { resumePeerChange } from '#commands/peer-change/resume.ts';
 import { bulkCommand } from '#domain/actions/bulk/bulk.ts';
 import { accountId } from '#domain/base/ids.ts';
-import { isBulk, isHandover, isJob, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '#domain/runs/run.ts';
+import {
+  isBulk,
+  isHandover,
+  isJob,
+  phaseOfRun,
+  type Run,
+  type RunDriver,
+  type RunStep,
+  type RunTask,
+} from '#domain/runs/run.ts';
 import type { SessionHistory } from '#engine/modules/history/module.ts';
 import type { RunsModule } from '#engine/modules/runs/module.ts';
 import { mebibyte, saved } from './history-format.ts';
@@ -80,6 +89,12 @@ export function* savedRuns(runs: RunsModule): Generator<SavedRun> {
     const kept = state === 'paused' || state === 'stopped' ? state : 'interrupted';
     yield { id, task, account, person, byTenant, startedAt, progress, steps, state: kept };
   }
+}
+
+/** Changes with all that must be on disk before a run goes on, such as which steps are under way. */
+export function statesOf(runs: RunsModule): string {
+  const stepsOf = ({ id, task }: Run) => (isBulk(task) ? runs.stepsOf(id).map(({ state }) => state.kind) : []);
+  return [...runs.rows.values()].map((run) => [run.id, run.state, stepsOf(run)]).join();
 }
 
 function savedStep({ command, state }: RunStep): SavedRun['steps'] {

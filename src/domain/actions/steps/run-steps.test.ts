@@ -3,6 +3,7 @@ import { err, ok } from '#lib/result.ts';
 import { accountId, domainName, serverName, streamKey, streamName, type ServerName } from '#domain/base/ids.ts';
 import { localMs } from '#domain/base/time.ts';
 import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type { RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { runSteps, type SequencePort, type SequenceStepState, type StopReason } from './run-steps.ts';
 
 const n1 = serverName('n1');
@@ -37,9 +38,9 @@ async function statesOf(
   };
   const counting = {
     ...port,
-    run: (plan: Plan) => {
+    run: (plan: Plan, index: number) => {
       runs += 1;
-      return port.run(plan);
+      return port.run(plan, index);
     },
   };
   await runSteps(steps, counting, (index, state) => void (states[index] = state));
@@ -137,6 +138,70 @@ describe('a sequence of commands', () => {
     pauses = 0;
     const alarm = () => (pauses > 0 ? ({ kind: 'called' } as const) : null);
     expect(await statesOf({ ...limited, alarm })).toEqual({ states: [stop({ kind: 'called' })], runs: 1 });
+  });
+});
+
+describe('steps that may run four at a time', () => {
+  const streams = Array.from({ length: 10 }, (_, at) =>
+    streamKey(domainName(''), accountId('APP'), streamName(`S${at}`)),
+  );
+  const stepDowns = streams.map((stream): Command => ({ kind: 'streamStepDown', stream, preferred: null }));
+
+  /** `together`: the steps that were under way at the same time. */
+  async function run(commands: readonly Command[], change: Partial<SequencePort> = {}, failing = -1) {
+    const together: number[][] = [];
+    const states: string[] = [];
+    let underWay = 0;
+    const port: SequencePort = {
+      plan: () => Promise.resolve(ok(planOf(n1))),
+      async run(_, index) {
+        if (underWay++ === 0) together.push([]);
+        together.at(-1)!.push(index);
+        await new Promise((resolve) => setImmediate(resolve));
+        underWay -= 1;
+        return ok(index === failing ? { kind: 'notVerified', reason: 'leaderless' } : verified);
+      },
+      pause: () => Promise.resolve(),
+      alarm: () => null,
+      ...change,
+    };
+    const all = commands.map((one) => ({ command: one, from: n1 }));
+    const isComplete = await runSteps(all, port, (index, { kind }) => void (states[index] = kind), 4);
+    return { together, states, isComplete };
+  }
+  const refusing = (at: number, reason: RefusalReason): Partial<SequencePort> => ({
+    plan: (asked) => Promise.resolve(ok(planOf(n1, asked === stepDowns[at] ? { kind: 'refused', reason } : undefined))),
+  });
+
+  it('follow one that was verified alone, and never run with another kind', async () => {
+    const { together, isComplete } = await run([...stepDowns.slice(0, 7), command, command]);
+    expect([together, isComplete]).toEqual([[[0], [1, 2, 3, 4], [5, 6], [7], [8]], true]);
+  });
+
+  it('run one by one if they need the meta leader', async () => {
+    const { together } = await run(streams.slice(0, 3).map((stream) => ({ kind: 'streamDelete', stream })));
+    expect(together).toEqual([[0], [1], [2]]);
+  });
+
+  it('all end after one of them has gone wrong, and no other begins', async () => {
+    expect(await run(stepDowns, {}, 2)).toEqual({
+      together: [[0], [1, 2, 3, 4]],
+      states: ['verified', 'verified', 'stopped', 'verified', 'verified'],
+      isComplete: false,
+    });
+  });
+
+  it('do not overtake one that is refused', async () => {
+    expect((await run(stepDowns, refusing(3, 'noSpareVote'))).together).toEqual([[0], [1, 2]]);
+    const passedOver = await run(stepDowns, refusing(3, 'preferredUnfit'));
+    expect([passedOver.together, passedOver.isComplete]).toEqual([[[0], [1, 2], [4], [5, 6, 7, 8], [9]], false]);
+  });
+
+  it('do not begin after an alarm that was raised while they were planned', async () => {
+    let plans = 0;
+    const plan = () => Promise.resolve(ok(planOf(n1))).finally(() => (plans += 1));
+    const ran = await run(stepDowns, { plan, alarm: () => (plans > 1 ? { kind: 'called' } : null) });
+    expect(ran).toMatchObject({ together: [[0]], states: ['verified', 'stopped'] });
   });
 });
 

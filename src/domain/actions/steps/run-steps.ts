@@ -1,7 +1,14 @@
 import type { Result } from '#lib/result.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
-import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '#domain/actions/commands/command.ts';
+import type {
+  Command,
+  CommandKind,
+  ConfirmedPlan,
+  NotVerifiedReason,
+  Outcome,
+  Plan,
+} from '#domain/actions/commands/command.ts';
 import { isTransientRefusal, type RefusalReason } from '#domain/actions/commands/refusal.ts';
 import { sameBasis } from '#domain/actions/preconditions/group.ts';
 
@@ -44,7 +51,8 @@ export type StopReason =
 
 export interface SequencePort {
   plan(command: Command): Promise<Result<Plan, OpError>>;
-  run(plan: Plan): Promise<Result<Outcome, OpError>>;
+  /** `index`: of the step. */
+  run(plan: Plan, index: number): Promise<Result<Outcome, OpError>>;
   /** Waits about 500 ms for fresh data. */
   pause(): Promise<void>;
   /** A reason to stop regardless of the next step, or `null`. */
@@ -66,67 +74,111 @@ const ownReasons: readonly string[] = [
   'heldByRun',
 ] satisfies RefusalReason[];
 
+/** These change one group and need nothing of the meta leader, so no step depends on the outcome of another. */
+const independentKinds: readonly CommandKind[] = ['streamStepDown', 'consumerStepDown', 'streamPurge'];
+
+/** The servers report their replicas only for a whole account, and this many steps share one such report. */
+export const maxStepsAtOnce = 50;
+
+type StepListener = (index: number, state: SequenceStepState) => void;
+
+/** The plan to run, or the state of a step that is not sent. */
+type Decision = Plan | SequenceStepState;
+
 /**
- * Runs the steps in order, planning each just before it runs. Passes over a group that is not in sync, and stops at any
+ * Runs the steps in order, planning each just before it runs. Once a step has been verified, up to `atOnce` independent
+ * ones run together, and all of them end before another begins. Passes over a group that is not in sync, and stops at any
  * other unexpected outcome. Resolves with whether none is left.
  */
 export async function runSteps(
   steps: readonly AnyStep[],
   port: SequencePort,
-  onStep: (index: number, state: SequenceStepState) => void,
+  onStep: StepListener,
+  atOnce = 1,
 ): Promise<boolean> {
   let isComplete = true;
-  for (const [index, step] of steps.entries()) {
-    const state = await runWhenAdmitted(step, port, (next) => onStep(index, next));
-    onStep(index, state);
-    if (state.kind !== 'stopped') continue;
+  let proven: CommandKind | undefined;
+  for (let from = 0; from < steps.length;) {
+    const next = steps.slice(from, from + atOnce);
+    const ready = atOnce > 1 ? await readyOf(next, proven, port) : [];
+    const states = await Promise.all(
+      next.slice(0, ready.length || 1).map(async (step, at) => {
+        const state = await runWhenAdmitted(step, from + at, port, onStep, ready[at]);
+        onStep(from + at, state);
+        return state;
+      }),
+    );
+    from += states.length;
+    if (states.some(({ kind }) => kind === 'verified')) proven = next[0]?.command.kind;
+    const reasons = states.flatMap((state) => (state.kind === 'stopped' ? [state.why] : []));
+    if (reasons.length === 0) continue;
     // The step itself must stay unverified, so the next one names the likely cause.
-    const alarm = state.why.kind === 'notVerified' && index + 1 < steps.length ? port.alarm() : null;
-    if (alarm?.kind === 'silent') onStep(index + 1, stopped(alarm));
-    const isPassedOver = !('basis' in step) && state.why.kind === 'refused' && ownReasons.includes(state.why.reason);
-    if (!isPassedOver) return false;
+    const alarm = reasons.some(({ kind }) => kind === 'notVerified') && from < steps.length ? port.alarm() : null;
+    if (alarm?.kind === 'silent') onStep(from, stopped(alarm));
+    const isOwn = (why: StopReason) => why.kind === 'refused' && ownReasons.includes(why.reason);
+    if (next.some((step) => 'basis' in step) || !reasons.every(isOwn)) return false;
     isComplete = false;
+    proven = undefined;
   }
   return isComplete;
+}
+
+/** Decides the first steps of this kind, up to one that cannot run now. That one runs alone, so none overtakes it. */
+async function readyOf(
+  steps: readonly AnyStep[],
+  kind: CommandKind | undefined,
+  port: SequencePort,
+): Promise<readonly Decision[]> {
+  const alike = upTo(steps, ({ command }) => command.kind !== kind || !independentKinds.includes(kind));
+  const decisions = await Promise.all(alike.map(async (step) => decide(step, await port.plan(step.command))));
+  return port.alarm() === null ? upTo(decisions, (one) => 'why' in one) : [];
+}
+
+function upTo<Item>(items: readonly Item[], isEnd: (item: Item) => boolean): readonly Item[] {
+  const end = items.findIndex(isEnd);
+  return end < 0 ? items : items.slice(0, end);
 }
 
 /** Waits out the service's rate limit, and then plans again. What the service has turned away was not sent. */
 async function runWhenAdmitted(
   step: AnyStep,
+  index: number,
   port: SequencePort,
-  onState: (state: SequenceStepState) => void,
+  onStep: StepListener,
+  ready?: Decision,
 ): Promise<SequenceStepState> {
-  for (;;) {
-    const alarm = port.alarm();
-    if (alarm !== null) return stopped(alarm);
-    onState({ kind: 'running' });
-    const state = await runStep(step, port);
-    if (state.kind !== 'stopped' || state.why.kind !== 'notSent' || state.why.error.code !== 'tooMany') return state;
-    onState({ kind: 'rateLimited' });
-    for (let pauses = 0; pauses < rateLimitPauses; pauses += 1) await port.pause();
-  }
+  const alarm = port.alarm();
+  if (alarm !== null) return stopped(alarm);
+  onStep(index, { kind: 'running' });
+  const decision = ready ?? decide(step, await planWithRetry(step.command, port));
+  if ('kind' in decision) return decision;
+  const ran = await port.run(decision, index);
+  if (ran.ok) return ran.value.kind === 'aborted' ? refused(step, ran.value.reason) : stepStateOf(ran.value);
+  if (ran.error.code !== 'tooMany') return stopped({ kind: 'notSent', error: ran.error });
+  onStep(index, { kind: 'rateLimited' });
+  for (let pauses = 0; pauses < rateLimitPauses; pauses += 1) await port.pause();
+  return runWhenAdmitted(step, index, port, onStep);
 }
 
-async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepState> {
-  const planned = await planWithRetry(step.command, port);
+function decide(step: AnyStep, planned: Result<Plan, OpError>): Decision {
   if (!planned.ok) return stopped({ kind: 'notSent', error: planned.error });
   const { permit, basis } = planned.value;
   const from =
     'from' in step ? step.from : 'basis' in step && step.command.kind === 'streamStepDown' ? step.basis.leader : null;
   if (from !== null && basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
-  // The stream may have given up by itself what was to be purged.
-  const refused = (reason: RefusalReason | 'planChanged'): SequenceStepState =>
-    reason === 'unchanged' && step.command.kind === 'streamPurge'
-      ? { kind: 'skipped' }
-      : stopped({ kind: 'refused', reason });
-  if (permit.kind === 'refused') return refused(permit.reason);
+  if (permit.kind === 'refused') return refused(step, permit.reason);
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
-    return stopped({ kind: 'refused', reason: 'planChanged' });
+    return refused(step, 'planChanged');
   // Only what the person has confirmed may be removed, whatever the new plan counts.
   const { removes, seen }: Partial<ConfirmedPlan> = step;
-  const ran = await port.run({ ...planned.value, removes, seen });
-  if (!ran.ok) return stopped({ kind: 'notSent', error: ran.error });
-  return ran.value.kind === 'aborted' ? refused(ran.value.reason) : stepStateOf(ran.value);
+  return { ...planned.value, removes, seen };
+}
+
+/** The stream may have given up by itself what was to be purged. */
+function refused({ command }: AnyStep, reason: RefusalReason | 'planChanged'): SequenceStepState {
+  return reason === 'unchanged' && command.kind === 'streamPurge'
+    ? { kind: 'skipped' }
+    : stopped({ kind: 'refused', reason });
 }
 
 async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, OpError>> {

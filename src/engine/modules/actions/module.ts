@@ -150,7 +150,7 @@ export class ActionsModule implements EngineModule {
         cluster: () => this.context.clusterName,
         actor: () => actorOf(identity()),
         entries: () => log.certain,
-        keep: (entry) => log.keep(entry),
+        keep: (entry, isOfStep) => log.keep(entry, isOfStep),
       },
       listRun: (head, driver, id) => void modules.get(RunsModule).add(head, driver, id),
       saveRuns: () => modules.get(RunsModule).save(),
@@ -168,7 +168,8 @@ export class ActionsModule implements EngineModule {
       read: async (reading) => {
         const answered =
           reading.kind === 'meta' ? (await collector.freshSummary()).answered : await collector.freshAccount(reading);
-        host.flush();
+        // Those who have shared a read also share its model.
+        if (host.isBehind) host.flush();
         return answered;
       },
     };

@@ -72,13 +72,13 @@ export class Audit {
    * Resolves when the write has succeeded or failed. A failure is reported but does not block actions, as the store may
    * be full. With a mandatory store, resolves only once the entry is written, and rejects if that fails.
    */
-  async keep(entry: AuditEntry): Promise<void> {
+  async keep(entry: AuditEntry, isOfStep = false): Promise<void> {
     const { isMandatory = false } = this.#deps.store;
     const entries = new Map(this.#entries);
     // The service runs for months, and its store has the older entries.
     if (isMandatory && !entries.has(entry.id)) this.#makeRoom(entries, entry.id);
     this.#entries = entries.set(entry.id, entry);
-    this.#deps.onChange();
+    if (!isOfStep) this.#deps.onChange();
     const cluster = this.#places.get(entry.id) ?? this.#cluster;
     if (cluster !== null) return this.#write(cluster, entry);
     this.#waiting.add(entry.id);

@@ -13,7 +13,7 @@ import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { Sequence } from './sequence.ts';
 
-/** Bulk actions and moves of leaders or replicas: confirmed actions that run one after another. */
+/** Bulk actions and moves of leaders or replicas: confirmed actions that run in order. */
 export class StepsModule implements EngineModule {
   constructor(private readonly context: ModuleContext) {}
 

@@ -1,4 +1,10 @@
-import { runSteps, type AnyStep, type SequencePort, type StopReason } from '#domain/actions/steps/run-steps.ts';
+import {
+  maxStepsAtOnce,
+  runSteps,
+  type AnyStep,
+  type SequencePort,
+  type StopReason,
+} from '#domain/actions/steps/run-steps.ts';
 import type { Asker, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { streamOf } from '#domain/actions/commands/subject.ts';
 import type { ServerName } from '#domain/base/ids.ts';
@@ -9,6 +15,7 @@ import type { Runner, StepOutcome } from '#domain/runs/runner.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { err, ok, type Result } from '#lib/result.ts';
+import { shared } from '#lib/serial.ts';
 import { sleep } from '#lib/waiting.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
@@ -22,7 +29,11 @@ export class Sequence {
   readonly runner: Runner;
   readonly #steps: RunStep[];
   readonly #asker: Asker;
-  #index = 0;
+  /** Steps that begin together are shown and saved once. After a crash, the service then knows which were under way. */
+  readonly #announce = shared(() => {
+    this.context.onChange();
+    return this.context.modules.get(RunsModule).save();
+  });
 
   constructor(
     private readonly context: ModuleContext,
@@ -34,11 +45,10 @@ export class Sequence {
       step: () => this.#run(steps),
       steps: () => this.#steps,
       progress: () => ({ done: this.#steps.filter(({ state }) => isStepDone(state)).length, of: steps.length }),
-      holds: () => {
-        const step = this.#steps[this.#index];
-        const stream = step?.state.kind === 'running' && step.outcome ? streamOf(step.command) : null;
-        return stream === null ? [] : [stream];
-      },
+      holds: () =>
+        this.#steps.flatMap(({ command, state, outcome }) =>
+          state.kind === 'running' && outcome ? (streamOf(command) ?? []) : [],
+        ),
       canPause: true,
     });
     this.#asker = { run: this.runner, ...asker };
@@ -50,28 +60,28 @@ export class Sequence {
     const absent = this.#unresponsive();
     const port: SequencePort = {
       plan: (command) => actions.use(async (commands) => ok(await commands.plan(command, this.#asker))),
-      run: (plan) => this.#send(actions, plan, absent),
+      run: (plan, index) => this.#send(actions, plan, index, absent),
       pause: () => sleep(clock, recheckDelay),
       alarm: () => this.#alarm(absent),
     };
-    await runSteps(steps, port, (index, state) => {
-      this.#index = index;
-      this.#change({ state });
-    });
-    const left = this.#steps.find(({ state }) => !isStepDone(state))?.state;
-    if (left === undefined) return 'done';
+    // A tenant's steps wait for its rate limit anyway.
+    const atOnce = this.#asker.tenant ? 1 : maxStepsAtOnce;
+    if (await runSteps(steps, port, (index, state) => this.#change(index, { state }), atOnce)) return 'done';
     // A step that went wrong must be seen, also if the run was about to end anyway.
-    return left.kind === 'stopped' && left.why.kind === 'called' ? 'more' : 'stopped';
+    return this.#steps.some(({ state }) => 'why' in state && state.why.kind !== 'called') ? 'stopped' : 'more';
   }
 
-  async #send(actions: ActionsModule, plan: Plan, absent: readonly ServerName[]): Promise<Result<Outcome, OpError>> {
+  async #send(
+    actions: ActionsModule,
+    plan: Plan,
+    index: number,
+    absent: readonly ServerName[],
+  ): Promise<Result<Outcome, OpError>> {
     if (this.#asker.tenant?.admit?.() === false) return err({ code: 'tooMany' });
-    this.#change({ outcome: 'pending' });
-    this.context.onChange();
-    // After a crash, the service then knows which step was under way.
-    await this.context.modules.get(RunsModule).save();
+    this.#change(index, { outcome: 'pending' });
+    await this.#announce();
     const ran = await actions.run(plan, { signal: new AbortController().signal, sent: () => undefined }, this.#asker);
-    this.#change({ outcome: ran.ok ? ran.value.kind : 'aborted' });
+    this.#change(index, { outcome: ran.ok ? ran.value.kind : 'aborted' });
     if (!ran.ok) return ran;
     const isCalledOff = () => this.runner.state === 'cancelling' || this.#outage(absent) !== null;
     return actions.use(async (commands) => ok(await commands.finishStep(plan, ran.value, isCalledOff, this.#asker)));
@@ -96,8 +106,8 @@ export class Sequence {
     return [...servers].flatMap(({ name, presence }) => (isNotResponding(presence) ? [name] : []));
   }
 
-  #change(change: Partial<RunStep>): void {
-    const step = this.#steps[this.#index];
-    if (step) this.#steps[this.#index] = { ...step, ...change };
+  #change(index: number, change: Partial<RunStep>): void {
+    const step = this.#steps[index];
+    if (step) this.#steps[index] = { ...step, ...change };
   }
 }

@@ -37,7 +37,7 @@ export default {
   purge_other: 'Permanently deletes up to {{count}} messages from stream {{target}}.',
   seal: 'Permanently seals stream {{target}}, so that no messages can be added or removed.',
   leaders_one: 'Makes {{count}} leader step down, which briefly delays its clients.',
-  leaders_other: 'Makes {{count}} leaders step down one after another, which briefly delays their clients.',
+  leaders_other: 'Makes {{count}} leaders step down, which briefly delays their clients.',
   publish_one: 'Publishes {{count}} message on subject {{subject}} to stream {{target}}.',
   publish_other: 'Publishes {{count}} messages on subject {{subject}} to stream {{target}}.',
   fetch_one: 'Fetches {{count}} message from consumer {{target}}, which its clients then do not receive.',

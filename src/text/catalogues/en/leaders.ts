@@ -5,9 +5,9 @@ export default {
   awayTitle: 'Move leaders off {{server}}',
   balanceTitle: 'Balance leaders',
   awayLead:
-    'Moves leaders to other peers, one step-down at a time: streams first, starting with the busiest, then consumers. Stops at the first problem. Replicas do not move.',
+    'Moves leaders to other peers, several at a time: streams first, starting with the busiest, then consumers. Stops at the first problem. Replicas do not move.',
   balanceLead:
-    'Moves leaders to less loaded peers, one step-down at a time. Stream leaders are balanced by write rate, consumer leaders by count. Stops at the first problem. Replicas do not move.',
+    'Moves leaders to less loaded peers, several at a time. Stream leaders are balanced by write rate, consumer leaders by count. Stops at the first problem. Replicas do not move.',
   start_zero: 'Move leaders',
   start_one: 'Move {{count}} leader',
   start_other: 'Move {{count}} leaders',

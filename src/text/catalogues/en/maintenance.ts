@@ -84,7 +84,7 @@ export default {
     damaged_other:
       '{{streams}} have damaged replicas on other servers. Without {{server}}, too few intact replicas are left, or a damaged one could become the leader. Rebuild those replicas first.',
     prepare:
-      'Conclave moves the leaders off {{server}}, one at a time, and mutes the findings that its stop causes for up to {{period}}.',
+      'Conclave moves the leaders off {{server}}, and mutes the findings that its stop causes for up to {{period}}.',
     prepareRest:
       'Conclave moves any other leaders off {{server}}, and mutes the findings that its stop causes for up to {{period}}.',
     start_zero: 'Continue',

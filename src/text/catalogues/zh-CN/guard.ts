@@ -34,7 +34,7 @@ export default {
   },
   purge_other: '从流 {{target}} 中永久删除最多 {{count}} 条消息。',
   seal: '永久封存流 {{target}}，此后不能再添加或移除消息。',
-  leaders_other: '让 {{count}} 个领导者依次让位，其客户端会有短暂延迟。',
+  leaders_other: '让 {{count}} 个领导者让位，其客户端会有短暂延迟。',
   publish_other: '通过主题 {{subject}} 向流 {{target}} 发布 {{count}} 条消息。',
   fetch_other: '从消费者 {{target}} 拉取最多 {{count}} 条消息，其客户端将收不到这些消息。',
   acknowledgeAll: '确认消费者 {{target}} 的 {{messages}} 条消息，这些消息不再重新投递。',

@@ -76,7 +76,7 @@ export default {
     meta: '没有 {{server}}，元数据组将失去法定人数，无法创建或更改流和消费者。',
     damaged_other:
       '{{streams}} 在其他服务器上有损坏的副本。没有 {{server}}，完好的副本将不足，或损坏的副本可能成为领导者。请先重建这些副本。',
-    prepare: 'Conclave 会逐个迁出 {{server}} 上的领导者，并静默其停止所引起的问题，最长 {{period}}。',
+    prepare: 'Conclave 会迁出 {{server}} 上的领导者，并静默其停止所引起的问题，最长 {{period}}。',
     prepareRest: 'Conclave 会迁出 {{server}} 上的其他领导者，并静默其停止所引起的问题，最长 {{period}}。',
     start_zero: '继续',
     start_other: '准备：迁移 {{count}} 个领导者',
