@@ -31,6 +31,8 @@ export interface PullRequest {
   readonly expiresMs: DurationMs;
   /** For a consumer with priority groups: the group, and the id of the pinned client. */
   readonly group?: { readonly group: string; readonly id?: string };
+  /** How much longer it may take until all has arrived. */
+  readonly graceMs?: DurationMs | undefined;
   /** Gets the messages undecoded, in place of the result. */
   readonly take?: (message: RawMessage) => void;
 }
@@ -216,7 +218,7 @@ export function pull(
         ended: () => end({ kind: 'connectionLost' }),
       }),
       onAbort(signal, () => resolve(err({ code: 'aborted' }))),
-      clock.after(expiresMs + grace, () => end({ kind: 'silent' })),
+      clock.after(expiresMs + (request.graceMs ?? grace), () => end({ kind: 'silent' })),
     ];
     const wait = expiresMs === 0 ? { no_wait: true } : { expires: expiresMs * 1_000_000 };
     const body = JSON.stringify({ batch, max_bytes: request.maxBytes, ...wait, ...group });

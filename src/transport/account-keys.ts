@@ -40,7 +40,9 @@ export function writeKeys<T>(
 export function keyPrefix(transport: Transport, { api, bucket }: BucketAddress): Promise<Result<string, StoreError>> {
   return runStoreOperation(transport, 'read', async (native) => {
     const manager = await jetstream(native, api).jetstreamManager(false);
-    const { mirror } = (await manager.streams.info(`KV_${bucket}`)).config;
+    const { mirror, retention } = (await manager.streams.info(`KV_${bucket}`)).config;
+    // Keys are read with a consumer, which could otherwise remove them.
+    if (String(retention) !== 'limits') throw new Error('not a bucket, which has Limits retention');
     const upstream = mirror?.subject_transforms === undefined ? bucketOf(mirror?.name ?? '') : null;
     return `$KV.${upstream?.kind === 'keyValue' ? upstream.name : bucket}.`;
   });

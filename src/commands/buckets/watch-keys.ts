@@ -39,7 +39,8 @@ export async function watchKeys(
   let last: Count | null = null;
   let isComplete = false;
 
-  const follow = async (reader: ConsumerReader) => {
+  /** `null`: it has read all that it is good for. */
+  const follow = async (reader: ConsumerReader, isFirstPass: boolean) => {
     for (let ahead = reader.next(); ;) {
       const read = await ahead;
       if (!read.ok) return read.error;
@@ -54,6 +55,8 @@ export async function watchKeys(
       }
       last = read.value.at(-1)?.seq ?? last;
       if (!isAtEnd) continue;
+      // Before 2.14, a consumer of the last of each subject also reports its end at a key that has been removed meanwhile.
+      if (isFirstPass) return null;
       if (!isComplete) listener.complete();
       isComplete = true;
       await sleep(deps.clock, pauses.changes, signal);
@@ -64,11 +67,12 @@ export async function watchKeys(
   for (let isFirst = true; ; isFirst = false) {
     const start = last === null ? 'lastPerSubject' : add(last, 1);
     const created = await ConsumerReader.create({ deps, place: streamPlace(stream), signal }, start, config);
-    const failure = created.ok ? await follow(created.value) : created.error;
+    const failure = created.ok ? await follow(created.value, last === null) : created.error;
     if (created.ok) void created.value.delete();
     if (signal.aborted) return null;
-    if (!isPassing(failure) || (isFirst && !created.ok)) return failure;
-    await sleep(deps.clock, pauses.lost, signal);
+    if (failure === null) last ??= 0;
+    else if (!isPassing(failure) || (isFirst && !created.ok)) return failure;
+    else await sleep(deps.clock, pauses.lost, signal);
   }
 }
 

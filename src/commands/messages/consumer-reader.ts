@@ -18,6 +18,8 @@ const batchMessages = 2000;
 const batchHeaders = 800;
 /** How long one request waits for a new message (ms). */
 const maxWait: DurationMs = 10_000;
+/** A message that is larger than a whole batch takes a while over a slow connection (ms). */
+const largeMessageGrace: DurationMs = 15_000;
 const silent = err({ kind: 'silent' } as const);
 
 export interface ReadContext {
@@ -42,7 +44,7 @@ export class ConsumerReader {
   readonly #window: ReadWindow | null;
   #isBroken = false;
 
-  /** The caller deletes it. Servers refuse it where reading would remove messages. */
+  /** The caller deletes it. Only for Limits retention, where reading removes nothing. */
   static async create(context: ReadContext, start: Start, settings: JsonObject): Queried<ConsumerReader> {
     // Short, because every delivery carries it.
     const consumer = temporaryConsumer(context.deps, context.place, readerPrefix + randomId().slice(0, 6));
@@ -90,18 +92,19 @@ export class ConsumerReader {
     return this.consumer.delete();
   }
 
-  async #pull(batch: number, expiresMs: DurationMs): Messages {
+  async #pull(batch: number, expiresMs: DurationMs, graceMs?: DurationMs): Messages {
     if (this.#isBroken) return silent;
     const { deps, place, signal } = this.context;
     const deliveries: Delivery[] = [];
     const take = (delivery: Delivery) => void deliveries.push(delivery);
     const sentAt = deps.clock.now();
     const limit = batch > 1 && this.#window && { maxBytes: this.#window.bytes };
-    const pulled = await this.consumer.pull({ batch, expiresMs, ...limit, take }, signal);
+    const pulled = await this.consumer.pull({ batch, expiresMs, graceMs, ...limit, take }, signal);
     if (!pulled.ok) return pulled;
     const { end, bytes } = pulled.value;
     const status = end.kind === 'status' ? end : null;
-    if (batch > 1 && deliveries.length === 0 && status?.text.includes('MaxBytes')) return this.#pull(1, 0);
+    if (batch > 1 && deliveries.length === 0 && status?.text.includes('MaxBytes'))
+      return this.#pull(1, 0, largeMessageGrace);
     // An import without `response_type: stream` lets only the first reply through.
     if (end.kind === 'silent' && deliveries.length === 1 && deps.senders.own(place.account) === null)
       return err({ kind: 'noAccess' });

@@ -9,6 +9,8 @@ import { placeConsumer } from './placed-consumer.ts';
 export const fewMessages = 200;
 /** So many consumers must be left to applications, under the limits of the stream and of its account. */
 const spareConsumers = 10;
+/** From 2.15 on, where neither has a limit. */
+const defaultLimit = 1000;
 
 /**
  * A temporary consumer on the stream's leader, whose gaps need no confirmation.
@@ -20,7 +22,7 @@ export async function consumerOnLeader(
   state: StreamToRead,
 ): Promise<ConsumerReader | null> {
   const { deps, place } = context;
-  if (!state.hasLimitsRetention) return null;
+  if (!state.hasLimitsRetention || (state.replicas > 1 && state.leader === null)) return null;
   if (Math.min(sequencesBefore(add(to, 1), from), approximate(state.messages)) <= fewMessages) return null;
   const subject = [...(deps.apiPrefix(place.account, place.domain) ?? []), 'CONSUMER', 'CREATE', place.name, '_'];
   const over = deps.senders.over(place.account, { subject, body: '' });
@@ -28,10 +30,9 @@ export async function consumerOnLeader(
   const account = await accountLimits(deps, place);
   if (!account.ok) return null;
   const tiers = account.value.kind === 'flat' ? [account.value.limits] : [...account.value.tiers.values()];
-  const hasRoom = [state, ...tiers].every(
-    ({ maxConsumers: max }) => max === 'unlimited' || max === 0 || state.consumers + spareConsumers < max,
-  );
-  if (!hasRoom) return null;
+  const limits = [state, ...tiers].flatMap(({ maxConsumers: max }) => (max === 'unlimited' || max === 0 ? [] : max));
+  if ((limits.length === 0 ? [defaultLimit] : limits).some((max) => state.consumers + spareConsumers >= max))
+    return null;
   const server = state.replicas > 1 ? state.leader : null;
   const placed = await placeConsumer(context, { server, from, filter, maxInactivity: state.maxInactivity });
   return placed.ok ? placed.value : null;

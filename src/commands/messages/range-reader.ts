@@ -1,5 +1,5 @@
 import { add, approximate, compare, type Count } from '#domain/base/count.ts';
-import { streamPlace, type StreamAddress } from '#domain/base/ids.ts';
+import { streamPlace, type ServerName, type StreamAddress } from '#domain/base/ids.ts';
 import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/message-search.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
@@ -39,6 +39,7 @@ export class RangeReader implements BatchReader {
   #ahead: Queried<Batch> | null = null;
   #consumer: ConsumerReader | null = null;
   #wantsConsumer: boolean;
+  #hasLostConsumer = false;
 
   constructor(
     private readonly deps: PipelineDeps,
@@ -60,6 +61,11 @@ export class RangeReader implements BatchReader {
     return batch;
   }
 
+  /** Whether it is as good as a new one, now that the stream has this leader. */
+  isFitFor(leader: ServerName | null): boolean {
+    return !this.#hasLostConsumer && leader === this.state.leader;
+  }
+
   async close(): Promise<void> {
     this.#closed.abort();
     await this.#ahead;
@@ -72,15 +78,14 @@ export class RangeReader implements BatchReader {
     const { signal } = this.#closed;
     const place = this.#place;
     const left = sequencesBefore(add(to, 1), from);
-    if (this.#consumer === null && this.#wantsConsumer) {
+    if (this.#wantsConsumer)
       this.#consumer = await consumerOnLeader({ deps, place, signal }, { ...range, from }, state);
-      this.#wantsConsumer = false;
-    }
+    this.#wantsConsumer = false;
     if (this.#consumer !== null) {
       const pulled = await this.#consumer.next(left);
-      if (pulled.ok && pulled.value.length > 0) return ok(upTo(to, pulled.value));
-      // One that has worked is replaced after the next batch, which shows whether the stream can be read at all.
-      this.#wantsConsumer = !pulled.ok && this.#consumer.delivered > 0;
+      // Before 2.11, a replica that lags starts a consumer at its own end.
+      if (pulled.ok && compare(pulled.value[0]?.seq ?? 0, from) >= 0) return ok(upTo(to, pulled.value));
+      this.#hasLostConsumer = !pulled.ok && this.#consumer.delivered > 1;
       void this.#consumer.delete();
       this.#consumer = null;
     }

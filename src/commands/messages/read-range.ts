@@ -39,9 +39,10 @@ export async function readRange(deps: PipelineDeps, range: RangeArgs, work: Step
   if (!before.ok) return before;
   const replaced = ok({ ...notStarted(range), restMs: 0, isReplaced: true });
   if (compare(before.value.lastSeq, range.to) < 0) return replaced;
-  const reader = work.only ?? takeReader(deps, range) ?? new RangeReader(deps, range, before.value);
+  const reader =
+    work.only ?? takeReader(deps, range, before.value.leader) ?? new RangeReader(deps, range, before.value);
   const taken = await takeMessages(deps, range, reader, work, before.value);
-  const goesOn = taken.ok && compare(taken.value.next, range.to) <= 0 && work.only === undefined;
+  const goesOn = taken.ok && compare(taken.value.next, range.to) <= 0 && reader instanceof RangeReader;
   if (goesOn) keepReader(deps, { ...range, from: taken.value.next }, reader);
   else await reader.close();
   if (!taken.ok) return taken;
@@ -95,5 +96,7 @@ async function takeMessages(deps: PipelineDeps, range: RangeArgs, reader: BatchR
 async function probe(deps: PipelineDeps, { stream }: RangeArgs): Queried<StreamToRead & Probe> {
   const sentAt = performance.now();
   const info = await streamClient(deps, streamPlace(stream)).info(streamToReadReply);
-  return info.ok ? ok({ ...info.value, sentAt, answeredAt: performance.now() }) : info;
+  const answeredAt = performance.now();
+  // Before 2.10 a response has no time, so the whole round trip counts.
+  return info.ok ? ok({ ...info.value, sentAt, handledAt: info.value.handledAt || answeredAt, answeredAt }) : info;
 }

@@ -24,6 +24,11 @@ it('keeps a sequence exact, and writes a whole second as servers do', () => {
   expect([message?.seq, message?.timeText]).toEqual([9_007_199_254_740_993n, '2023-11-14T22:13:20Z']);
 });
 
+it('restores a subject that an older server has cut at an @', () => {
+  const cut = (number: number) => delivery(`$JS.ACK.S@1.c.1.7.${number}.1700000000000000000.5@a.b@c.d`);
+  expect(readDeliveries([cut(1), cut(2)], 1).map(({ subject }) => subject)).toEqual(Array(2).fill('a.b@c.d@订单.1'));
+});
+
 it('stops at a delivery that was lost, and reads nothing that no consumer has sent', () => {
   const deliveries = [1, 2, 4].map((number) =>
     delivery(`$JS.ACK.S.c.1.${number * 10}.${number}.1700000000000000000.0`),

@@ -13,7 +13,7 @@ export interface Delivery {
   readonly body: Uint8Array;
 }
 
-const [dot, zero] = [0x2e, 0x30];
+const [dot, zero, atSign] = [0x2e, 0x30, 0x40];
 
 /**
  * Reads the deliveries of one consumer. It stops at the first that does not have the expected number, because a delivery
@@ -22,7 +22,8 @@ const [dot, zero] = [0x2e, 0x30];
 export function readDeliveries(deliveries: readonly Delivery[], firstNumber: number): readonly StoredMessage[] {
   const ack = lenientText(deliveries[0]?.reply ?? new Uint8Array());
   // `$JS.ACK`, optionally a domain and an account, the stream and the consumer, and 1 for the first attempt.
-  const [prefix] = /^\$JS\.ACK(?:(?:\.[^.]*){2}\.1\.(?=(?:\d+\.){3}\d+$)|(?:\.[^.]*){4}\.1\.)/.exec(ack) ?? [];
+  const [prefix] =
+    /^\$JS\.ACK(?:(?:\.[^.]*){2}\.1\.(?=(?:\d+\.){3}\d+(?:@|$))|(?:\.[^.]*){4}\.1\.(?=(?:\d+\.){3}\d))/.exec(ack) ?? [];
   if (prefix === undefined) return [];
   const start = new TextEncoder().encode(prefix).length;
   const messages: StoredMessage[] = [];
@@ -62,8 +63,11 @@ class DeliveredMessage implements StoredMessage {
     this.body = delivery.body;
   }
 
+  /** Between servers, it travels behind the ack subject and an `@`. Before 2.11, they cut it off at its own last `@`. */
   get subject(): string {
-    return lenientText(this.delivery.subject);
+    const { subject, reply } = this.delivery;
+    const cut = reply.indexOf(atSign, this.timeAt);
+    return cut < 0 ? lenientText(subject) : `${lenientText(reply, cut + 1)}@${lenientText(subject)}`;
   }
 
   get headers(): MessageHeaders {

@@ -45,7 +45,7 @@ export interface StreamToRead extends Omit<StreamFacts, 'asOf'> {
   readonly maxConsumers: Limit;
   /** For its consumers. 0: no limit. */
   readonly maxInactivity: DurationMs;
-  /** By the leader's clock, with the fraction of a millisecond. */
+  /** By the leader's clock, with the fraction of a millisecond. 0: not reported. */
   readonly handledAt: number;
 }
 
