@@ -42,7 +42,7 @@ export function keyPrefix(transport: Transport, { api, bucket }: BucketAddress):
     const manager = await jetstream(native, api).jetstreamManager(false);
     const { mirror, retention } = (await manager.streams.info(`KV_${bucket}`)).config;
     // Keys are read with a consumer, which could otherwise remove them.
-    if (String(retention) !== 'limits') throw new Error('not a bucket, which has Limits retention');
+    if (!/^limits$/.test(retention)) throw new Error('not a bucket, which has Limits retention');
     const upstream = mirror?.subject_transforms === undefined ? bucketOf(mirror?.name ?? '') : null;
     return `$KV.${upstream?.kind === 'keyValue' ? upstream.name : bucket}.`;
   });

@@ -17,7 +17,7 @@ const lateWindow: DurationMs = 10_000;
 export interface ExchangeContext {
   readonly link: ServerLink;
   /** For a link without a shared inbox. */
-  readonly inbox: Subject;
+  readonly inbox: () => Subject;
   readonly states: StateHolder;
   readonly clock: Clock;
   readonly maxReplyBytes: number;
@@ -74,7 +74,7 @@ class Exchange {
     const { gzip = false, signal, enough } = this.options;
     const aborted = () => this.#fail({ code: 'aborted' });
     const finish = () => this.#finish();
-    const replies = openReplyInbox(link, () => inbox, {
+    const replies = openReplyInbox(link, inbox, {
       message: (message) => this.#take(message),
       denied: () => this.#fail({ code: 'denied', operation: 'subscribe' }),
     });

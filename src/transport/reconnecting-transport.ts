@@ -100,7 +100,7 @@ export class ReconnectingTransport implements Transport {
     if (bytes.byteLength > link.maxPayload) return err({ code: 'requestTooLarge', limitBytes: link.maxPayload });
     this.#requests += 1;
     const { clock, maxReplyBytes } = this.#options;
-    const inbox = this.inbox();
+    const inbox = () => this.inbox();
     const received = (size: number) => void (this.#bytesIn += size);
     const result = await exchange({ link, inbox, states, clock, maxReplyBytes, received }, subject, bytes, options);
     // A timeout is caused by either the cluster or the link. Probe to find out which.

@@ -11,7 +11,7 @@ import { readDirectReply, type DirectReply } from '#wire/ops/direct-reply.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { AccountConnections } from '#commands/account-connections.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
-import { bodyOf, getMessage, type MessageQuery } from './message.ts';
+import { bodyOf, getMessage } from './message.ts';
 
 /** Which messages to read, oldest first. */
 export interface ScanRequest {
@@ -35,6 +35,8 @@ export interface ScanResult {
 export const batchBytes = 4 * 1024 * 1024;
 /** Messages per scan of the leader in a long read. Few, so that progress shows even over a slow connection. */
 export const leaderReadMessages = 65;
+/** After so many deleted sequences in a row, the leader is asked for the next message. */
+const maxMisses = 8;
 /** Requests to the leader at a time. */
 const maxParallel = 64;
 /** A server drops a connection that is 64 MiB behind, and any message may be of the largest size, in base64 (bytes). */
@@ -120,26 +122,28 @@ export async function scanLeader(
   const found: StoredMessage[] = [];
   let bytes = 0;
   let next: Count = from;
-  let hops = true;
   let largest = 1;
+  let misses = Infinity;
+  /** For `next` and the sequences that follow it. */
+  const asked: Queried<StoredMessage | null>[] = [];
   while (found.length < maxMessages && bytes < maxBytes && compare(next, scan.upTo) <= 0) {
     if (signal.aborted) return err({ kind: 'aborted' });
-    const queries: readonly MessageQuery[] = hops
-      ? [{ seq: next, next_by_subj: filter === '' ? '>' : filter }]
-      : sequences(next, Math.min(parallel, Math.ceil(maxBytes / largest), maxMessages - found.length), scan.upTo).map(
-          (seq) => ({ seq }),
-        );
-    const answers = await Promise.all(queries.map((query) => getMessage(deps, place, query)));
-    const failed = answers.find((answer) => !answer.ok);
-    if (failed !== undefined) return failed;
-    const messages = answers.flatMap((answer) => (answer.ok && answer.value !== null ? [answer.value] : []));
-    const [first] = messages;
-    if (hops && (first === undefined || compare(first.seq, scan.upTo) > 0)) return ok({ messages: found, more: false });
-    found.push(...messages);
-    largest = Math.max(largest, ...messages.map(({ body }) => body.length));
-    bytes += messages.reduce((sum, { body }) => sum + body.length, 0);
-    next = add(hops && first !== undefined ? first.seq : next, hops ? 1 : queries.length);
-    hops = filter !== '' || messages.length === 0;
+    const room = Math.min(parallel, (maxBytes - bytes) / largest, maxMessages - found.length);
+    // Half a window at a time, so that the leader works on one half while the other is decoded.
+    if (filter === '' && misses < maxMisses && 2 * asked.length <= room)
+      for (const seq of sequences(add(next, asked.length), room - asked.length, scan.upTo))
+        asked.push(getMessage(deps, place, { seq }));
+    const hops = asked.length === 0;
+    const answer = await (asked.shift() ?? getMessage(deps, place, { seq: next, next_by_subj: filter || '>' }));
+    if (!answer.ok) return answer;
+    const message = answer.value;
+    if (hops && (message === null || compare(message.seq, scan.upTo) > 0)) return ok({ messages: found, more: false });
+    next = add(message?.seq ?? next, 1);
+    misses = message === null ? misses + 1 : 0;
+    if (message === null) continue;
+    found.push(message);
+    largest = Math.max(largest, message.body.length);
+    bytes += message.body.length;
   }
   return ok({ messages: found, more: compare(next, scan.upTo) <= 0 });
 }

@@ -72,6 +72,9 @@ function wholeText(value: unknown): string {
 
 function base64(value: unknown): Uint8Array {
   const text = wholeText(value);
-  if (text.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(text)) throw new Mismatch('not base64');
-  return Uint8Array.fromBase64(text);
+  try {
+    return Uint8Array.fromBase64(text, { lastChunkHandling: 'strict' });
+  } catch {
+    throw new Mismatch('not base64');
+  }
 }
