@@ -2,7 +2,7 @@ import type { JetStreamClient, KvPutOptions } from 'nats.ws';
 import { bucketOf } from '#domain/base/bucket-names.ts';
 import type { Result } from '#lib/result.ts';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
-import { MsgHdrsImpl } from './nats-library.ts';
+import { MsgHdrsImpl, RetentionPolicy } from './nats-library.ts';
 import { tokens } from './subject.ts';
 import type { Transport } from './transport.ts';
 
@@ -42,7 +42,7 @@ export function keyPrefix(transport: Transport, { api, bucket }: BucketAddress):
     const manager = await jetstream(native, api).jetstreamManager(false);
     const { mirror, retention } = (await manager.streams.info(`KV_${bucket}`)).config;
     // Keys are read with a consumer, which could otherwise remove them.
-    if (!/^limits$/.test(retention)) throw new Error('not a bucket, which has Limits retention');
+    if (retention !== RetentionPolicy.Limits) throw new Error('not a bucket, which has Limits retention');
     const upstream = mirror?.subject_transforms === undefined ? bucketOf(mirror?.name ?? '') : null;
     return `$KV.${upstream?.kind === 'keyValue' ? upstream.name : bucket}.`;
   });

@@ -12,6 +12,7 @@ export {
   nkeyAuthenticator,
   nkeys,
   nuid,
+  RetentionPolicy,
   tokenAuthenticator,
   usernamePasswordAuthenticator,
 } from 'nats.ws';
