@@ -73,8 +73,11 @@ function wholeText(value: unknown): string {
 function base64(value: unknown): Uint8Array {
   const text = wholeText(value);
   try {
-    return Uint8Array.fromBase64(text, { lastChunkHandling: 'strict' });
+    const bytes = Uint8Array.fromBase64(text, { lastChunkHandling: 'strict' });
+    // The decoder skips blanks.
+    if (4 * Math.ceil(bytes.length / 3) === text.length) return bytes;
   } catch {
-    throw new Mismatch('not base64');
+    // It is reported below.
   }
+  throw new Mismatch('not base64');
 }
