@@ -59,7 +59,7 @@ export class ServedCluster implements ClusterTag {
     this.#fault = fault;
     const own: ServiceCalls = {
       ...terminal,
-      toPage: (page, data, isRepeated) => this.#pages.get(page)?.send(data, isRepeated),
+      toPage: (page, data, kind) => this.#pages.get(page)?.send(data, kind),
       closePage: (page, code, reason) => this.#pages.get(page)?.close(code, reason),
       report: (listed) => void (this.#reported = { state: listed, at: performance.now() }),
       requireLock: state.requireLock,

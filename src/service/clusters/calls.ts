@@ -11,6 +11,7 @@ import type { ClusterApi } from '#service/api/cluster-api.ts';
 import type { StartFailure } from '#service/failure.ts';
 import type { FileCalls } from '#service/files/file-calls.ts';
 import type { OtherClusters, SiteCall } from '#service/handovers/other-sites.ts';
+import type { MessageKind } from '#service/http/page-line.ts';
 import type { Metric } from '#service/metrics/metrics.ts';
 import type { LockedFolder } from '#service/state/state-folder.ts';
 import type { Terminal } from '#service/terminal.ts';
@@ -34,8 +35,7 @@ export interface ClusterCalls extends FileCalls {
 }
 
 export interface ServiceCalls extends Terminal {
-  /** `isRepeated`: it comes again in a second, so a slow page can do without it. */
-  readonly toPage: (page: number, data: string | Uint8Array, isRepeated: boolean) => void;
+  readonly toPage: (page: number, data: string | Uint8Array, kind: MessageKind) => void;
   readonly closePage: (page: number, code: number, reason: string) => void;
   /** The service lists its clusters from these reports, and so never waits for a busy one. */
   readonly report: (state: ListedState) => void;
@@ -57,9 +57,8 @@ interface Port {
 
 const movables = new WeakMap<object, ArrayBuffer>();
 
-/** Bytes that a call moves to the other side without a copy, if they are one of its arguments. */
-export function movable(length: number): Uint8Array {
-  const bytes = new Uint8Array(length);
+/** A call that has these bytes as an argument moves their buffer to the other side, instead of a copy. */
+export function movable(bytes: Uint8Array<ArrayBuffer>): Uint8Array {
   movables.set(bytes, bytes.buffer);
   return bytes;
 }

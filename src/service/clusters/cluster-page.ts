@@ -16,6 +16,7 @@ import { PageGuard } from '#service/guard/page-guard.ts';
 import { readPageMessage, type PageMessage } from '#service/guard/page-message.ts';
 import type { PageLine } from '#service/http/page-line.ts';
 import { withFacts, type Terminal } from '#service/terminal.ts';
+import { movable } from './calls.ts';
 import type { OpenCluster } from './open-cluster.ts';
 
 const rowCodec = new Codec();
@@ -44,7 +45,7 @@ export function greetPage(
   }
   // As JSON, so that a page of any build can read it and offer a reload.
   const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: { id, label } };
-  line.send(JSON.stringify(hello), false);
+  line.send(JSON.stringify(hello), 'plain');
   return pageBuild === build ? new ClusterPage(line, cluster, person, tenant) : null;
 }
 
@@ -55,6 +56,8 @@ export class ClusterPage {
   readonly #codec: Codec;
   readonly #page: ServedPage;
   readonly #refusals: Terminal;
+  /** The requests whose responses are parts of a file. */
+  readonly #forFiles = new Set<number>();
 
   constructor(
     private readonly line: PageLine,
@@ -113,6 +116,8 @@ export class ClusterPage {
       return;
     }
     const verdict = this.#guard.check(message);
+    if (message.type === 'req' && askedIn(message.op, message.args) === 'query:messageLines')
+      this.#forFiles.add(message.id);
     if (verdict.kind === 'pass') this.#page.receive(verdict.message);
     else if (verdict.kind === 'refuse') this.#refuse(message, verdict.response);
     else this.#close(1008, verdict.reason);
@@ -134,7 +139,9 @@ export class ClusterPage {
   }
 
   #send(message: FromEngine | FileMessage): void {
-    this.line.send(this.#codec.encode(message), message.type === 'beat' || message.type === 'status');
+    const bytes = this.#codec.encode(message);
+    if (message.type === 'res' && this.#forFiles.delete(message.id)) this.line.send(movable(bytes), 'file');
+    else this.line.send(bytes, message.type === 'beat' || message.type === 'status' ? 'repeated' : 'plain');
   }
 }
 

@@ -37,7 +37,7 @@ function callsOf(cluster: OpenCluster, service: Remote<ServiceCalls>): ClusterCa
     },
     openPage(page, person, build) {
       const line: PageLine = {
-        send: (data, isRepeated) => void service.toPage.asEvent(page, data, isRepeated),
+        send: (data, kind) => void service.toPage.asEvent(page, data, kind),
         close: (code, reason) => void service.closePage.asEvent(page, code, reason),
       };
       pages.set(page, greetPage(line, build, cluster, person));

@@ -48,7 +48,7 @@ async function receiveRange(
 }
 
 async function bodyOf(request: AsyncIterable<Uint8Array>, length: number): Promise<Uint8Array | null> {
-  const body = movable(length);
+  const body = movable(new Uint8Array(length));
   let received = 0;
   for await (const part of request) {
     body.set(part, received);

@@ -1,14 +1,21 @@
 import type { WebSocket } from 'ws';
 import { limitsOf } from '#contract/limits.ts';
 import type { Person } from '#domain/session/access/roles.ts';
+import { freeBytes } from '#service/free-bytes.ts';
 import type { AccountSockets } from './account-sockets.ts';
 
 /** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
 const maxBacklog = 64 * 1024;
 
+/**
+ * `repeated`: it comes again in a second, so a slow page can do without it. `file`: it is a part of a file, which takes
+ * longer to compress than to read and to send.
+ */
+export type MessageKind = 'plain' | 'repeated' | 'file';
+
 /** What a cluster can do with a page's socket. */
 export interface PageLine {
-  readonly send: (data: string | Uint8Array, isRepeated: boolean) => void;
+  readonly send: (data: string | Uint8Array, kind: MessageKind) => void;
   readonly close: (code: number, reason: string) => void;
 }
 
@@ -40,10 +47,10 @@ export function lineOver(
     });
   });
   return {
-    send(data, isRepeated) {
-      if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
+    send(data, kind) {
+      if (socket.readyState !== socket.OPEN || (kind === 'repeated' && socket.bufferedAmount > maxBacklog)) return;
       if (socket.bufferedAmount > limitsOf(person).unreadBytes) socket.terminate();
-      else socket.send(data);
+      else socket.send(data, { compress: kind !== 'file' }, () => typeof data === 'string' || freeBytes(data));
       if (socket.bufferedAmount > maxBacklog) ofAccount?.shedUnread();
     },
     close(code, reason) {
