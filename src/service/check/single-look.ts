@@ -32,13 +32,17 @@ export function singleLook(flags: ServiceFlags, task: TaskContext): Promise<Resu
   );
 }
 
-function reportOfLook({ view, suspected: seen }: Judgement, { status }: SessionHolder): CheckReport {
+export function reportOfLook({ view, suspected: seen }: Judgement, { status }: SessionHolder): CheckReport {
   const t = englishTranslator();
   const verdict = verdictJson(t, { view, status });
   const incidents = [...(view?.rows('incidents')?.values() ?? [])];
   const suspected = seen.filter(({ severity }) => severity !== 'advice');
   const describe = (one: Finding) => `${describeFinding(t, one).title} (${one.code})`;
-  const grave = [...suspected.filter(({ severity }) => severity !== 'P3').map(describe), ...standstills(t, view)];
+  const grave = [
+    ...suspected.filter(({ severity }) => severity !== 'P3').map(describe),
+    ...standstills(t, view),
+    ...damage(t, view),
+  ];
   const titles = [...grave, ...suspected.filter(({ severity }) => severity === 'P3').map(describe)].map(
     (title) => `Seen, but it counts only if it lasts: ${title}.`,
   );
@@ -61,4 +65,12 @@ function standstills(t: Translate, view: Judgement['view']): readonly string[] {
   return names.length === 0
     ? []
     : [`no progress of ${nameList(t, names, maxNamesShown)} (consumerStalled, consumerUnbound)`];
+}
+
+/** Its rule suspects nothing before the difference has lasted. */
+function damage(t: Translate, view: Judgement['view']): readonly string[] {
+  const names = [...(view?.model.streams.values() ?? [])]
+    .filter(({ replicas }) => replicas.some(({ isDamaged }) => isDamaged))
+    .map(({ name }) => name);
+  return names.length === 0 ? [] : [`a damaged replica of ${nameList(t, names, maxNamesShown)} (replicasDiffer)`];
 }

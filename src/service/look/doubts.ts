@@ -108,6 +108,8 @@ function* aboutStream(sources: RuleSources, stream: StreamModel): Generator<Doub
   const { key, account, health, flux, replicas } = stream;
   const isFull = sources.balances.streamLedgers.get(key)?.full != null;
   if (health !== 'healthy' || flux !== undefined || isFull || replicas.some(isDetached)) yield 'watch';
+  if (replicas.some(({ isDamaged }) => isDamaged)) yield 'watch';
+  if (replicas.some(({ shortfall }) => shortfall)) yield { account, isAnswered: byVerdict };
   if (replicas.some(({ log, state }) => log.kind === 'behind' || (state && state.lastSeq !== stream.state?.lastSeq)))
     yield { account, isAnswered: byVerdict };
   const links = linksOf(stream);

@@ -9,6 +9,7 @@ import { addStream, generateCluster, nodeOf } from '#testing/scripted-server/clu
 import { cutRoute } from '#testing/scripted-server/links.ts';
 import { englishTranslator } from '#text/english.ts';
 import { verdictJson } from '#service/api/verdict.ts';
+import { reportOfLook } from '#service/check/single-look.ts';
 import { reportOfView } from '#service/report/report-of-view.ts';
 import { judgeCluster, watchCluster } from './judge-cluster.ts';
 import type { Judgement } from './judge-read.ts';
@@ -55,6 +56,7 @@ async function judge(cause: Cause, how = judgeCluster) {
   });
   while (!holder.session?.modules) await advance(10);
   const outcomeOf = ({ view, suspected }: Judgement) => ({
+    checked: reportOfLook({ view, suspected }, holder).status,
     hasWatched: holder.view?.hasJudged,
     status: verdictJson(t, { view, status: holder.status }).status,
     codes: [...(view?.rows('incidents')?.values() ?? [])]
@@ -136,6 +138,19 @@ describe('what one read only hints at is watched', () => {
     ],
   ])('%s', async (_, cause) => {
     expect(await judge(cause)).toMatchObject({ hasWatched: true });
+  });
+
+  it('a replica that lacks messages is not called healthy', async () => {
+    const outcome = await judge(({ edit }) =>
+      edit('', (reply) => {
+        const lacking = (name: string, part: { last_seq?: number }) =>
+          name === 'state' && part.last_seq ? { ...part, messages: 50, num_deleted: 50 } : part;
+        return (reply['server'] as { name?: string } | undefined)?.name === 'n3'
+          ? (JSON.parse(JSON.stringify(reply), lacking) as object)
+          : {};
+      }),
+    );
+    expect(outcome).toMatchObject({ hasWatched: true, checked: 'unknown' });
   });
 
   it('an election that ends raises no alarm', async () => {
