@@ -60,7 +60,7 @@ async function download(
     const written = Math.max(bytes, size) > maxDownloadBytes ? null : await sink.write(chunk);
     if (written?.ok === false) transfer.notStored(written.error);
     if (written?.ok !== true) unwanted.abort();
-    transfer.at(bytes, size, written?.ok ? sink.stream?.(size) : null);
+    transfer.at(bytes, size, written?.ok && !signal.aborted ? sink.stream?.(size) : null);
   };
   const stopped = AbortSignal.any([signal, unwanted.signal]);
   const got = await getObject(transport, place, wanted, take, stopped, checksums?.sha256);

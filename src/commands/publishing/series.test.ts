@@ -79,6 +79,21 @@ describe('a series', () => {
     expect([link.listeners, link.subscriptions.size, clock.timers]).toEqual([0, 0, 0]);
   });
 
+  it('that gives up says so, also if later messages turn out to be stored', async () => {
+    const { clock, sent, end, answer, report } = await series({});
+    for (let at = 0; at < 50; at += 1) answer(at, { error: { code: 503, err_code: 10077, description: 'full' } });
+    await clock.pass(0);
+    for (let at = 50; at < sent.length; at += 1) answer(at);
+    expect([await end, report()]).toMatchObject([{ kind: 'refused' }, { sent: 64, stored: 14, notStored: 50 }]);
+  });
+
+  it('goes on after an election has lost all that was on its way', async () => {
+    const { clock, end, acknowledge, report } = await series({ count: 100 });
+    await clock.pass(5000);
+    for (let round = 0; round < 20; round += 1) await acknowledge(500);
+    expect([await end, report()]).toMatchObject([null, { sent: 100, stored: 36, unknown: 64 }]);
+  });
+
   it('that is stopped sends no more, and ends when all that it has sent is accounted for', async () => {
     const { link, stop, sent, end, answer, report } = await series({});
     stop.abort();

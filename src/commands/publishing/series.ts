@@ -13,6 +13,7 @@ import {
 import { subjectRefusal } from '#domain/publishing/publish-subject.ts';
 import { isRollup } from '#domain/publishing/rollup.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
+import { isPassing } from '#collect/jetstream/errors.ts';
 import { ok, type Result } from '#lib/result.ts';
 import { shortLivedBytes } from '#lib/short-lived-bytes.ts';
 import type { ClientMessage } from '#transport/account-client.ts';
@@ -143,7 +144,8 @@ class PublishSeries {
       const rest = Math.max(args.every - (deps.clock.now() - startedAt), this.#failures > 0 ? failurePause : 0);
       if (rest > 0 && counts.sent < counts.count) await job.pause(rest);
     }
-    return null;
+    // An acknowledgement that is still on its way would make the series look complete.
+    return this.#failures >= maxFailures ? this.#lastFailure : null;
   }
 
   /** Admits the next messages that are harmless. The stream's state must include those that were sent before. */
@@ -201,9 +203,15 @@ class PublishSeries {
     this.#counts.next += messages.length;
     this.job.changed();
     const sentAt = clock.now();
-    sender.sendEachOnce(this.transport, clock, messages, ackDeadline, (answer) =>
-      this.#settle(sentOf(config, answer), clock.now() - sentAt < promptAck),
-    );
+    let hasFailed = false;
+    sender.sendEachOnce(this.transport, clock, messages, ackDeadline, (answer) => {
+      const sent = sentOf(config, answer);
+      // An election loses all of them at once, which is one failure.
+      if (sent.ok) this.#failures = 0;
+      else if (!hasFailed || !isPassing(sent.error)) this.#failures += 1;
+      hasFailed ||= !sent.ok;
+      this.#settle(sent, clock.now() - sentAt < promptAck);
+    });
     return refusal;
   }
 
@@ -214,11 +222,11 @@ class PublishSeries {
       if (duplicate) counts.duplicates += 1;
       counts.stored += 1;
       counts.last = { stream, sequence };
-      this.#failures = 0;
     } else {
-      counts[sent.error.kind === 'outcomeUnknown' ? 'unknown' : 'notStored'] += 1;
+      // A server does not say which message it has denied, and may have taken those before it.
+      const isUnknown = sent.error.kind === 'outcomeUnknown' || (sent.error.kind === 'denied' && counts.stored > 0);
+      counts[isUnknown ? 'unknown' : 'notStored'] += 1;
       if (sent.error.kind === 'refused') counts.refusal = sent.error.description;
-      this.#failures += 1;
       this.#lastFailure = sent.error;
     }
     this.#resize(sent.ok ? this.#window + (isPrompt ? 1 : -1) : 0);
