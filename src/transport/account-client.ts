@@ -60,7 +60,7 @@ export type PullEnd =
 
 export interface Pulled {
   readonly messages: readonly PulledMessage[];
-  /** As a server counts them against `maxBytes`. */
+  /** Of those that `take` got, as a server counts them against `maxBytes`. */
   readonly bytes: number;
   readonly end: PullEnd;
 }
@@ -195,13 +195,14 @@ export function pull(
     let [count, bytes] = [0, 0];
     const end = (how: PullEnd) => resolve(ok({ messages, bytes, end: how }));
     const take = (message: Msg) => {
-      const raw = rawMessage(message);
-      const status = raw.reply.length > 0 ? null : statusOf(message);
+      const raw = request.take && rawMessage(message);
+      const status = raw?.reply.length ? null : statusOf(message);
       if (status === null) {
-        if (request.take) request.take(raw);
-        else messages.push(readMessage(message));
+        if (raw) {
+          request.take?.(raw);
+          bytes += raw.subject.length + raw.reply.length + raw.headerBlock.length + raw.body.length;
+        } else messages.push(readMessage(message));
         count += 1;
-        bytes += raw.subject.length + raw.reply.length + raw.headerBlock.length + raw.body.length;
         if (count === batch || bytes === request.maxBytes) end({ kind: 'complete' });
       } else if (status.code === 503) end({ kind: 'noResponders' });
       // 100 is a heartbeat.
