@@ -199,7 +199,7 @@ export function pull(
       const status = raw?.reply.length ? null : statusOf(message);
       if (status === null) {
         if (raw) {
-          request.take?.(raw);
+          request.take(raw);
           bytes += raw.subject.length + raw.reply.length + raw.headerBlock.length + raw.body.length;
         } else messages.push(readMessage(message));
         count += 1;
