@@ -1,15 +1,26 @@
-import type { JetStreamClient, KvPutOptions } from 'nats.ws';
+import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
 import { bucketOf } from '#domain/base/bucket-names.ts';
+import type { Clock } from '#domain/base/clock.ts';
 import type { Result } from '#lib/result.ts';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
+import { onAllDelivered } from './all-delivered.ts';
+import { onAbort } from './listeners.ts';
 import { MsgHdrsImpl, RetentionPolicy } from './nats-library.ts';
 import { tokens } from './subject.ts';
 import type { Transport } from './transport.ts';
 
+/** One revision of a key, as returned by the client library. */
+export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
+
+interface KeyReading {
+  readonly clock: Pick<Clock, 'after'>;
+  readonly signal: AbortSignal;
+}
+
 type KeyWriteOptions = Partial<KvPutOptions>;
 
 /** The keys of a bucket. The library's own methods refuse keys that servers accept and other clients write. */
-function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress) {
+function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, streamName: string) {
   const prefix = api === '$JS.API' ? '$KV' : `${api}.$KV`;
   const write = async (key: string, marks: Record<string, string[]>, options: KeyWriteOptions, value?: Uint8Array) => {
     const headers = MsgHdrsImpl.fromRecord(marks);
@@ -23,27 +34,128 @@ function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress) {
     delete: (key: string, options: KeyWriteOptions) => write(key, { 'KV-Operation': ['DEL'] }, options),
     purge: (key: string, options: KeyWriteOptions) =>
       write(key, { 'KV-Operation': ['PURGE'], 'Nats-Rollup': ['sub'] }, options),
+    /** A view in which {@link standIn} means `filter`. */
+    matching(filter: string): Promise<Pick<KV, 'watch' | 'history'>> {
+      tokens(filter.replace(/[*>]/g, '_'));
+      const codec = { key: { encode: () => filter, decode: same }, value: { encode: same, decode: same } };
+      return client.views.kv(bucket, { bindOnly: true, streamName, codec });
+    },
   };
 }
 
 type BucketKeys = ReturnType<typeof keysOf>;
+
+/** The library checks a filter before its codec encodes it, so it gets this one and the codec supplies the real one. */
+const standIn = 'filter';
+const same = <T>(value: T) => value;
+
+/** Reads from a key-value bucket. Never creates one: a missing bucket is an error. */
+export async function withKeys<T>(
+  transport: Transport,
+  place: BucketAddress,
+  run: (keys: Pick<BucketKeys, 'matching'>) => Promise<T>,
+): Promise<Result<T, StoreError>> {
+  const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place));
+  if (!found.ok) return found;
+  return runStoreOperation(transport, 'read', (native) =>
+    run(keysOf(jetstream(native, found.value.api), found.value, streamOf(place))),
+  );
+}
 
 export function writeKeys<T>(
   transport: Transport,
   place: BucketAddress,
   run: (keys: BucketKeys) => Promise<T>,
 ): Promise<Result<T, StoreError>> {
-  return runStoreOperation(transport, 'change', (native) => run(keysOf(jetstream(native, place.api), place)));
+  return runStoreOperation(transport, 'change', (native) =>
+    run(keysOf(jetstream(native, place.api), place, streamOf(place))),
+  );
 }
 
-/** What the subjects of a bucket's keys begin with. A mirror keeps its upstream's subjects unless it transforms them. */
-export function keyPrefix(transport: Transport, { api, bucket }: BucketAddress): Promise<Result<string, StoreError>> {
-  return runStoreOperation(transport, 'read', async (native) => {
-    const manager = await jetstream(native, api).jetstreamManager(false);
-    const { mirror, retention } = (await manager.streams.info(`KV_${bucket}`)).config;
-    // Keys are read with a consumer, which could otherwise remove them.
-    if (retention !== RetentionPolicy.Limits) throw new Error('not a bucket, which has Limits retention');
-    const upstream = mirror?.subject_transforms === undefined ? bucketOf(mirror?.name ?? '') : null;
-    return `$KV.${upstream?.kind === 'keyValue' ? upstream.name : bucket}.`;
-  });
+const streamOf = ({ bucket }: BucketAddress) => `KV_${bucket}`;
+
+/** The bucket whose name is in the keys' subjects. A mirror keeps its upstream's subjects unless it transforms them. */
+async function keysPlace(native: NatsConnection, place: BucketAddress): Promise<BucketAddress> {
+  const manager = await jetstream(native, place.api).jetstreamManager(false);
+  const { mirror, retention } = (await manager.streams.info(streamOf(place))).config;
+  // Keys are read with a consumer, which could otherwise remove them.
+  if (retention !== RetentionPolicy.Limits) throw new Error('not a bucket, which has Limits retention');
+  const upstream = bucketOf(mirror?.name ?? '');
+  if (mirror === undefined || upstream?.kind !== 'keyValue') return place;
+  return mirror.subject_transforms === undefined ? { api: place.api, bucket: upstream.name } : place;
+}
+
+/** Reports every revision of the matching keys, current ones first, until the signal aborts. Values are omitted. */
+export async function watchKeys(
+  transport: Transport,
+  place: BucketAddress,
+  filter: string,
+  listener: { readonly key: (entry: StoredKey) => void; readonly complete: () => void },
+  { clock, signal }: KeyReading,
+): Promise<Result<null, StoreError>> {
+  let resumeFromRevision = 0;
+  for (;;) {
+    const { link } = transport;
+    const watched = await withKeys(transport, place, async (keys) => {
+      const filling = new AbortController();
+      const complete = () => {
+        filling.abort();
+        listener.complete();
+      };
+      const options = { key: standIn, headers_only: true, initializedFn: complete, resumeFromRevision };
+      const view = await keys.matching(filter);
+      const watch = await view.watch(options);
+      onAbort(signal, () => watch.stop());
+      onAbort(filling.signal, onAllDelivered(watch, clock, complete));
+      try {
+        for await (const entry of watch) {
+          resumeFromRevision = entry.revision + 1;
+          listener.key(entry);
+        }
+      } finally {
+        filling.abort();
+      }
+      if (!signal.aborted) throw new Error('the watch ended');
+      return null;
+    });
+    // After a renewal of the credentials, the watch goes on over the new link.
+    if (signal.aborted || transport.state !== 'live' || transport.link === link) return watched;
+  }
+}
+
+/** Calls `take` with all retained revisions of a key, oldest first. */
+export async function keyHistory(
+  keys: Pick<BucketKeys, 'matching'>,
+  key: string,
+  take: (entry: StoredKey) => void,
+  { clock, signal }: KeyReading,
+): Promise<void> {
+  const view = await keys.matching(key);
+  const entries = await view.history({ key: standIn });
+  const stop = () => entries.stop();
+  const listeners = [onAbort(signal, stop), onAllDelivered(entries, clock, stop)];
+  try {
+    for await (const entry of entries) take(entry);
+  } finally {
+    for (const forget of listeners) forget();
+  }
+}
+
+/**
+ * The operation that produced a revision. When a limit removes the last value, the server leaves a marker with the
+ * reason (2.11+, ADR-43), which the library mistakes for an empty value. An unknown operation is client-defined and has
+ * a value.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L694
+ */
+export function operationOf(entry: StoredKey): StoredKey['operation'] {
+  const reason = headerOf(entry, 'Nats-Marker-Reason');
+  if (reason !== '') return reason === 'Remove' ? 'DEL' : 'PURGE';
+  const { operation } = entry;
+  return operation === 'DEL' || operation === 'PURGE' ? operation : 'PUT';
+}
+
+export function headerOf(entry: StoredKey, name: string): string {
+  const message = 'sm' in entry ? entry.sm : null;
+  const headers: unknown = typeof message === 'object' && message !== null && 'headers' in message && message.headers;
+  return headers instanceof MsgHdrsImpl ? headers.get(name) : '';
 }

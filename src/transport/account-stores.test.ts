@@ -1,16 +1,14 @@
 import { createHash } from 'node:crypto';
-import { NatsError } from 'nats.ws';
+import { MsgHdrsImpl, NatsError } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
+import { fakeClock } from '#testing/fakes/fake-clock.ts';
 import { FakeLink } from '#testing/fakes/fake-link.ts';
 import { getObject } from './account-download.ts';
-import { writeKeys } from './account-keys.ts';
+import { keyHistory, operationOf, withKeys, writeKeys, type StoredKey } from './account-keys.ts';
 import { putObject } from './account-objects.ts';
-import { runStoreOperation } from './account-stores.ts';
 import type { Transport } from './transport.ts';
 
 const place = { api: '$JS.API', bucket: 'b' };
-const readStore = <T>(transport: Transport, _: unknown, run: () => Promise<T>) =>
-  runStoreOperation(transport, 'read', run);
 const never = new AbortController().signal;
 
 /** A live transport with a fake client library. */
@@ -47,15 +45,15 @@ const objectsWorld = (info: object | null) => world({}, info);
 describe('a bucket operation', () => {
   it('leaves no listener on the connection, however it ends', async () => {
     const { link, transport } = keysWorld();
-    expect(await readStore(transport, place, () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
-    await readStore(transport, place, () => Promise.reject(new Error('no')));
+    expect(await withKeys(transport, place, () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
+    await withKeys(transport, place, () => Promise.reject(new Error('no')));
     expect(link.listeners).toBe(0);
   });
 
   it('ends with the connection: a write has an unknown outcome, a read is interrupted', async () => {
     const { link, transport } = keysWorld();
     const run = vi.fn(() => new Promise<never>(() => undefined));
-    const [change, read] = [writeKeys(transport, place, run), readStore(transport, place, run)];
+    const [change, read] = [writeKeys(transport, place, run), withKeys(transport, place, run)];
     await expect.poll(() => run).toHaveBeenCalledTimes(2);
     link.end();
     expect(await change).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
@@ -73,7 +71,7 @@ describe('a bucket operation', () => {
   ] as const)('classifies the error %s of a %s', async (code, intent, fault) => {
     const { transport } = keysWorld();
     const failing = () => Promise.reject(new NatsError('its words', code));
-    expect(await (intent === 'read' ? readStore : writeKeys)(transport, place, failing)).toEqual({
+    expect(await (intent === 'read' ? withKeys : writeKeys)(transport, place, failing)).toEqual({
       ok: false,
       error: fault,
     });
@@ -83,10 +81,51 @@ describe('a bucket operation', () => {
     const { transport } = keysWorld();
     const stale = { ...transport, state: 'stale' } as Transport;
     const run = () => Promise.reject(new Error('begun'));
-    expect(await readStore(stale, place, run)).toEqual({
+    expect(await withKeys(stale, place, run)).toEqual({
       ok: false,
       error: { code: 'notLive', state: 'stale' },
     });
+  });
+});
+
+describe('a key revision', () => {
+  const entry = (operation: string, reason?: string) => {
+    const headers = new MsgHdrsImpl();
+    if (reason !== undefined) headers.set('Nats-Marker-Reason', reason);
+    return { operation, sm: { headers } } as unknown as StoredKey;
+  };
+
+  it('is a put, delete or purge, including removals by the server at a limit', () => {
+    expect(['PUT', 'DEL', 'PURGE'].map((word) => operationOf(entry(word)))).toEqual(['PUT', 'DEL', 'PURGE']);
+    expect(['MaxAge', 'Purge', 'Remove'].map((reason) => operationOf(entry('PUT', reason)))).toEqual([
+      'PURGE',
+      'PURGE',
+      'DEL',
+    ]);
+  });
+
+  it('counts as a put if its operation is unknown', () => {
+    expect(operationOf(entry('__proto__'))).toBe('PUT');
+    expect(operationOf({ operation: 'PUT', sm: { headers: undefined } } as unknown as StoredKey)).toBe('PUT');
+    expect(operationOf({ operation: 'DEL' } as StoredKey)).toBe('DEL');
+  });
+
+  it('appears in the history in order of arrival', async () => {
+    const states = [{ revision: 1 }, { revision: 2 }];
+    const keys = {
+      history: async function* () {
+        yield* states;
+        await Promise.resolve();
+      },
+    };
+    const { transport } = keysWorld({
+      history: () => Promise.resolve(Object.assign(keys.history(), { getReceived: () => 0 })),
+    });
+    const read: unknown[] = [];
+    await withKeys(transport, place, (bucket) =>
+      keyHistory(bucket, 'k', (entry) => read.push(entry), { clock: fakeClock(), signal: never }),
+    );
+    expect(read).toEqual(states);
   });
 });
 

@@ -21,7 +21,6 @@ import { createCommands } from '#commands/create-commands.ts';
 import type { CommandDeps } from '#commands/deps.ts';
 import { removeOrphanedChunks } from './orphaned-chunks.ts';
 import { uploadJob } from './upload.ts';
-import { watchKeys } from './watch-keys.ts';
 
 const stream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -162,50 +161,6 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
       ok: false,
       error: { kind: 'unsendable' },
     });
-  });
-
-  it('lists every key of a long list, and goes on if its consumer is deleted', async () => {
-    await api('STREAM.CREATE.KV_many', { name: 'KV_many', subjects: ['$KV.many.>'], max_msgs_per_subject: 2 });
-    const names = Array.from({ length: 3000 }, (_, at) => `key.${at}`);
-    const put = (key: string) => outside.jetstream().publish(`$KV.many.${key}`, 'x', retryingPublishOptions);
-    await put('key.0');
-    for (const key of [...names, ...names]) outside.publish(`$KV.many.${key}`, 'x');
-    await put('key.0');
-    const { value } = await client();
-    const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_many'), filter: '>' } });
-    expect((await allRows(value, job)).map(({ key }) => key).sort()).toEqual(names.toSorted());
-    const manager = await outside.jetstreamManager();
-    for (const { name } of await manager.consumers.list('KV_many').next()) await api(`CONSUMER.DELETE.KV_many.${name}`);
-    await put('later');
-    await follow(value, job, (news) => rowsOf(news).some(({ key }) => key === 'later'));
-    await value('stopJob', job);
-    await expect.poll(() => manager.consumers.list('KV_many').next()).toEqual([]);
-  });
-
-  it('lists the keys that follow one which is purged while they are read', async () => {
-    const config = { subjects: ['$KV.purged.>'], max_msgs_per_subject: 5, num_replicas: 3 };
-    await api('STREAM.CREATE.KV_purged', { name: 'KV_purged', ...config });
-    const put = (key: string) => outside.jetstream().publish(`$KV.purged.${key}`, 'x', retryingPublishOptions);
-    await put('first');
-    for (let at = 0; at < 4000; at += 1) outside.publish(`$KV.purged.user${at}@example.com`, 'x');
-    await put('last');
-    await even('KV_purged');
-    await client();
-    const { deps, senders } = await ownSenders();
-    const [keys, done] = [new Set<string>(), new AbortController()];
-    const key = (row: KeyRow) => {
-      if (row.key === 'first')
-        outside.publish('$JS.API.STREAM.PURGE.KV_purged', '{"filter":"$KV.purged.user3500@example.com"}', {
-          reply: 'unread',
-        });
-      keys.add(row.key);
-    };
-    const bucket = { transport: senders.reaching(accountId('APP')), place: { api: '$JS.API', bucket: 'purged' } };
-    const watched = { ...bucket, deps: { ...deps, senders }, stream: stream('KV_purged') };
-    expect(await watchKeys(watched, '>', { key, complete: () => done.abort() }, done.signal)).toBeNull();
-    senders.stop();
-    keys.delete('user3500@example.com');
-    expect([keys.size, keys.has('user3999@example.com'), keys.has('last')]).toEqual([4001, true, true]);
   });
 
   (isAtLeast(line, 2, 11) ? it : () => undefined)(

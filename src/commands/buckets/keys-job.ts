@@ -13,7 +13,7 @@ import { ownBucket } from '#commands/account/own-connection.ts';
 /** The newest list of each bucket and pattern, which further pages may share. */
 const keyLists = new WeakMap<Transport, Map<string, WatchedKeys>>();
 
-/** Large lists queue. Filled side by side, each would leave the others too little of the budget. */
+/** A server sends each watch up to 32 MiB ahead and drops a connection that is 64 MiB behind, so large buckets queue. */
 const largeBucket = 20_000;
 const lastInQueue = new WeakMap<Transport, Promise<void>>();
 
@@ -34,7 +34,12 @@ export function keysJob(
   const open = () => {
     const isLarge = (known?.state?.subjects ?? 0) > largeBucket;
     const after = isLarge ? lastInQueue.get(transport) : undefined;
-    const list = new WatchedKeys({ ...bucket.value, deps, stream }, filter, leaseFor(deps, page, { stream }), after);
+    const list = new WatchedKeys(
+      { ...bucket.value, clock: deps.clock },
+      filter,
+      leaseFor(deps, page, { stream }),
+      after,
+    );
     if (isLarge) lastInQueue.set(transport, list.filled);
     const forget = () => lists.get(id) === list && lists.delete(id);
     void list.ended.then(forget, forget);

@@ -7,13 +7,12 @@ import { subjectOfKey } from '#domain/base/bucket-names.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { headerValue } from '#domain/failures/copy-headers.ts';
 import { err, ok } from '#lib/result.ts';
-import { keyPrefix } from '#transport/account-keys.ts';
+import { headerOf, keyHistory as readHistory, withKeys, type StoredKey } from '#transport/account-keys.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { checkAcks } from '#commands/plan-facts.ts';
 import { admitWrite } from './admit-write.ts';
-import { keyRowOf } from './watch-keys.ts';
+import { keyRowOf } from './watched-keys.ts';
 import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
-import { ConsumerReader } from '#commands/messages/consumer-reader.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
 
@@ -27,29 +26,12 @@ export async function keyHistory(
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
-  const prefix = await keyPrefix(transport, place);
-  if (!prefix.ok) return err(clientFailure(prefix.error));
-  const subject = prefix.value + key;
-  const context = { deps, place: streamPlace(stream), signal };
-  const reader = await ConsumerReader.create(context, 1, { filter_subject: subject });
-  if (!reader.ok) return reader;
   const history = new BoundedHistory();
-  try {
-    while (!reader.value.isAtEnd) {
-      const read = await reader.value.next();
-      if (!read.ok) return read;
-      for (const message of read.value) {
-        if (message.subject !== subject) continue;
-        const ttl = headerValue(message, 'Nats-TTL');
-        // A copy, because a body is a part of all that was received with it.
-        const value = message.body.slice();
-        history.add({ ...keyRowOf(message, key, value.length), value, ...(ttl !== null && { ttl }) });
-      }
-    }
-    return ok(history.entries.toReversed());
-  } finally {
-    void reader.value.delete();
-  }
+  const read = await withKeys(transport, place, (keys) =>
+    readHistory(keys, key, (entry) => history.add(entry), { clock: deps.clock, signal }),
+  );
+  if (signal.aborted) return err({ kind: 'aborted' });
+  return read.ok ? ok(history.entries.toReversed()) : err(clientFailure(read.error));
 }
 
 /** Keeps the newest value, and earlier ones as far as they fit into a batch. */
@@ -58,7 +40,7 @@ class BoundedHistory {
   #bytes = 0;
   #firstKept = 0;
 
-  add(entry: KeyEntry): void {
+  add(entry: StoredKey): void {
     this.#bytes += entry.value.length;
     while (this.#bytes > batchBytes) {
       const oldest = this.entries[this.#firstKept];
@@ -68,7 +50,8 @@ class BoundedHistory {
       this.#bytes -= oldest.value.length;
       this.#firstKept += 1;
     }
-    this.entries.push(entry);
+    const ttl = headerOf(entry, 'Nats-TTL');
+    this.entries.push({ ...keyRowOf(entry), value: entry.value, ...(ttl !== '' && { ttl }) });
   }
 }
 

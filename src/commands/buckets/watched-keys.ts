@@ -1,12 +1,16 @@
-import { maxKeys, type KeyRow, type KeysReport } from '#domain/buckets/buckets.ts';
+import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '#domain/buckets/buckets.ts';
 import type { ContentLease, OverBudget } from '#domain/account/content-budget.ts';
 import type { AccountQueryError } from '#domain/account/queries.ts';
+import type { Clock } from '#domain/base/clock.ts';
+import { serverMs } from '#domain/base/time.ts';
 import { patternMatches } from '#domain/session/access/rights.ts';
+import { ok } from '#lib/result.ts';
+import { operationOf, watchKeys, type StoredKey } from '#transport/account-keys.ts';
 import { onAbort } from '#transport/listeners.ts';
 import { memoryFor } from '#commands/account/content-access.ts';
 import { firstRevision } from '#commands/account/jobs.ts';
+import { clientFailure, type OwnBucket } from '#commands/account/own-connection.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
-import { watchKeys, type WatchedBucket } from './watch-keys.ts';
 
 /** Maximum rows per response. More at once would make the page stutter. */
 const maxChangedRows = 5000;
@@ -34,26 +38,30 @@ export class WatchedKeys {
   #refusal: OverBudget | null = null;
 
   constructor(
-    bucket: WatchedBucket,
+    { transport, place, clock }: OwnBucket & { readonly clock: Pick<Clock, 'after'> },
     filter: string,
     private readonly lease: ContentLease,
     after: Promise<void> = Promise.resolve(),
   ) {
-    this.#spare = memoryFor(Math.max(batchBytes, bucket.transport.link?.maxPayload ?? 0));
+    this.#spare = memoryFor(Math.max(batchBytes, transport.link?.maxPayload ?? 0));
     const complete = () => {
       this.#state.complete = !this.#stop.signal.aborted;
       this.#onFilled();
       this.#changed();
     };
     // For `a*`, older servers begin with `ab` too, but would not tell of its changes.
-    const key = (row: KeyRow) => {
-      if (filter === '>' || patternMatches(filter, row.key.split('.'))) this.#take(row);
+    const key = (entry: StoredKey) => {
+      if (patternMatches(filter, entry.key.split('.'))) this.#take(entry);
     };
     const listener = { key, complete };
     const { signal } = this.#stop;
     this.ended = after
-      .then(() => (signal.aborted || !this.#hasRoom(watchBytes) ? null : watchKeys(bucket, filter, listener, signal)))
-      .then((failure) => this.#refusal ?? failure)
+      .then(() =>
+        signal.aborted || !this.#hasRoom(watchBytes)
+          ? ok(null)
+          : watchKeys(transport, place, filter, listener, { clock, signal }),
+      )
+      .then((watched) => this.#refusal ?? (watched.ok ? null : clientFailure(watched.error)))
       .finally(() => {
         this.#end();
         this.#onFilled();
@@ -95,8 +103,9 @@ export class WatchedKeys {
     return { report };
   }
 
-  #take(row: KeyRow): void {
+  #take(entry: StoredKey): void {
     if (this.#stop.signal.aborted) return;
+    const row = keyRowOf(entry);
     const isKnown = this.#rows.delete(row.key);
     if (!isKnown && (this.#state.cut || this.#rows.size >= maxKeys || !this.#hasRoom(rowBytes + row.key.length))) {
       this.#state.cut = this.#refusal === null;
@@ -127,4 +136,16 @@ export class WatchedKeys {
     this.#stop.abort();
     this.lease.release();
   }
+}
+
+const operations: Readonly<Record<StoredKey['operation'], KeyOperation>> = {
+  PUT: 'put',
+  DEL: 'delete',
+  PURGE: 'purge',
+};
+
+export function keyRowOf(entry: StoredKey): KeyRow {
+  const { key, revision, created, length } = entry;
+  const size = Number.isSafeInteger(length) && length >= 0 ? length : null;
+  return { key, revision, operation: operations[operationOf(entry)], at: serverMs(created.getTime()), size };
 }

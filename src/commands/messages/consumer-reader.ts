@@ -14,10 +14,6 @@ import { temporaryConsumer } from '#commands/interlock/temporary-consumer.ts';
 import { ReadWindow } from './read-window.ts';
 
 const batchMessages = 2000;
-/** With the largest headers, so many stay below the 64 MiB at which a server drops a connection. */
-const batchHeaders = 800;
-/** How long one request waits for a new message (ms). */
-const maxWait: DurationMs = 10_000;
 /** A message that is larger than a whole batch takes a while over a slow connection (ms). */
 const largeMessageGrace: DurationMs = 15_000;
 const silent = err({ kind: 'silent' } as const);
@@ -28,8 +24,6 @@ export interface ReadContext {
   readonly signal: AbortSignal;
 }
 
-/** `lastPerSubject` is only for consumers of headers. */
-type Start = Count | 'lastPerSubject';
 type Messages = Queried<readonly StoredMessage[]>;
 
 /** Reads one replica in batches, through a temporary consumer that acknowledges nothing. One request at a time. */
@@ -40,26 +34,24 @@ export class ConsumerReader {
   isAtEnd = false;
   delivered = 0;
   readonly #maxBatch: number;
-  /** `null`: batches are limited by their count alone. */
-  readonly #window: ReadWindow | null;
+  readonly #window = new ReadWindow();
   #isBroken = false;
 
   /** The caller deletes it. Only for Limits retention, where reading removes nothing. */
-  static async create(context: ReadContext, start: Start, settings: JsonObject): Queried<ConsumerReader> {
+  static async create(context: ReadContext, from: Count, settings: JsonObject): Queried<ConsumerReader> {
     // Short, because every delivery carries it.
     const consumer = temporaryConsumer(context.deps, context.place, readerPrefix + randomId().slice(0, 6));
     const config = {
       description: 'Conclave is reading this stream',
-      ...(start === 'lastPerSubject'
-        ? { deliver_policy: 'last_per_subject' }
-        : { deliver_policy: 'by_start_sequence', opt_start_seq: start }),
+      deliver_policy: 'by_start_sequence',
+      opt_start_seq: from,
       ack_policy: 'none',
       num_replicas: 1,
       mem_storage: true,
       ...settings,
     };
     const created = await consumer.create(config, placedConsumerReply);
-    if (created.ok) return ok(new ConsumerReader(context, consumer, created.value, start));
+    if (created.ok) return ok(new ConsumerReader(context, consumer, created.value));
     // A request without a response may have created it.
     await consumer.delete();
     return created;
@@ -69,46 +61,37 @@ export class ConsumerReader {
     private readonly context: ReadContext,
     private readonly consumer: ReturnType<typeof temporaryConsumer>,
     { server, maxBatch }: PlacedConsumer,
-    start: Start,
   ) {
     this.server = server;
-    // A consumer of the last of each subject drops the message that no longer fits the `max_bytes` of a pull.
-    // https://github.com/nats-io/nats-server/blob/v2.15.4/server/consumer.go#L5690
-    this.#window = start === 'lastPerSubject' ? null : new ReadWindow();
-    this.#maxBatch = Math.min(this.#window ? batchMessages : batchHeaders, maxBatch || Infinity);
+    this.#maxBatch = Math.min(batchMessages, maxBatch || Infinity);
   }
 
   /** The next messages, or none at the end of the replica. */
-  next(maxMessages = Infinity): Messages {
-    return this.#pull(Math.min(this.#maxBatch, maxMessages), 0);
-  }
-
-  /** One message as soon as there is one, or none after a while. */
-  waitForNext(): Messages {
-    return this.#pull(1, maxWait);
+  next(maxMessages: number): Messages {
+    return this.#pull(Math.min(this.#maxBatch, maxMessages));
   }
 
   delete(): Queried<unknown> {
     return this.consumer.delete();
   }
 
-  async #pull(batch: number, expiresMs: DurationMs, graceMs?: DurationMs): Messages {
+  async #pull(batch: number, graceMs?: DurationMs): Messages {
     if (this.#isBroken) return silent;
     const { deps, place, signal } = this.context;
     const deliveries: Delivery[] = [];
     const take = (delivery: Delivery) => void deliveries.push(delivery);
     const sentAt = deps.clock.now();
-    const limit = batch > 1 && this.#window && { maxBytes: this.#window.bytes };
-    const pulled = await this.consumer.pull({ batch, expiresMs, graceMs, ...limit, take }, signal);
+    const limit = batch > 1 && { maxBytes: this.#window.bytes };
+    const pulled = await this.consumer.pull({ batch, expiresMs: 0, graceMs, ...limit, take }, signal);
     if (!pulled.ok) return pulled;
     const { end, bytes } = pulled.value;
     const status = end.kind === 'status' ? end : null;
     if (batch > 1 && deliveries.length === 0 && status?.text.includes('MaxBytes'))
-      return this.#pull(1, 0, largeMessageGrace);
+      return this.#pull(1, largeMessageGrace);
     // An import without `response_type: stream` lets only the first reply through.
     if (end.kind === 'silent' && deliveries.length === 1 && deps.senders.own(place.account) === null)
       return err({ kind: 'noAccess' });
-    this.#window?.fitTo(bytes, deps.clock.now() - sentAt);
+    this.#window.fitTo(bytes, deps.clock.now() - sentAt);
     const messages = readDeliveries(deliveries, this.delivered + 1);
     this.delivered += messages.length;
     const isWhole = messages.length === deliveries.length;

@@ -1,4 +1,5 @@
 import { add, approximate } from '#domain/base/count.ts';
+import { readerPrefix } from '#domain/cluster/verification/readers.ts';
 import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/message-search.ts';
 import type { StreamToRead } from '#wire/ops/stream-content.ts';
 import { accountLimits } from '#commands/account/account.ts';
@@ -24,9 +25,13 @@ export async function consumerOnLeader(
   const { deps, place } = context;
   if (!state.hasLimitsRetention || (state.replicas > 1 && state.leader === null)) return null;
   if (Math.min(sequencesBefore(add(to, 1), from), approximate(state.messages)) <= fewMessages) return null;
-  const subject = [...(deps.apiPrefix(place.account, place.domain) ?? []), 'CONSUMER', 'CREATE', place.name, '_'];
-  const over = deps.senders.over(place.account, { subject, body: '' });
-  if (deps.senders.refusal({ subject, body: '', ...(over !== null && { over }) }) !== null) return null;
+  const isPermitted = (verb: string) => {
+    const prefix = deps.apiPrefix(place.account, place.domain) ?? [];
+    const request = { subject: [...prefix, 'CONSUMER', ...verb.split('.'), place.name, readerPrefix], body: '' };
+    const over = deps.senders.over(place.account, request);
+    return deps.senders.refusal(over === null ? request : { ...request, over }) === null;
+  };
+  if (!['CREATE', 'MSG.NEXT', 'DELETE'].every(isPermitted)) return null;
   const account = await accountLimits(deps, place);
   if (!account.ok) return null;
   const tiers = account.value.kind === 'flat' ? [account.value.limits] : [...account.value.tiers.values()];

@@ -129,6 +129,28 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
     expect((await follow(value, job, ended)).end).toEqual({ kind: 'done' });
   });
 
+  it('searches a long stream without asking for a consumer that it may not use', async () => {
+    await api('orders', '$JS.API.STREAM.CREATE.LONG', {
+      name: 'LONG',
+      subjects: ['long'],
+      placement: { tags: ['n1'] },
+    });
+    for (let seq = 1; seq <= 250; seq += 1) await api('orders', 'long', { seq });
+    const { value } = await clientPage((await open('messages')).page, account, null);
+    const sought = { kind: 'text', text: '"seq":2}', matchCase: true } as const;
+    const step = await value('messageSearch', {
+      stream: keyOf('LONG'),
+      from: 1,
+      to: 250,
+      filter: '',
+      sought,
+      wanted: 1,
+    });
+    expect(step.matches).toMatchObject([{ seq: 2 }]);
+    expect(violations().filter((line) => line.includes('LONG'))).toEqual([]);
+    await api('orders', '$JS.API.STREAM.DELETE.LONG', {});
+  });
+
   it('verifies actions over its own connection, and lists its own clients', async () => {
     const { page } = await open('all');
     const stream = keyOf('NEW');

@@ -4,8 +4,6 @@ import { newestLine } from '#scripts/nats-server/lines.ts';
 import type { AccountQueryRequest } from '#contract/contract.ts';
 import type { KeyEntry } from '#domain/buckets/buckets.ts';
 import type { FetchResult } from '#domain/account/consume.ts';
-import type { StreamKey } from '#domain/base/ids.ts';
-import { AccountConnections } from '#commands/account-connections.ts';
 import { WatchedKeys } from '#commands/buckets/watched-keys.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { serveCluster, startByFlags } from '#testing/monitored-cluster.ts';
@@ -72,19 +70,14 @@ it('keeps large contents within their limits, and off the monitoring connection'
 it('cuts a list of keys that fills its budget, and refuses one that finds the budget taken', async () => {
   const { server } = await startByFlags((await ensureNatsServer({ line: newestLine })).path, 1);
   const { holder } = await serveCluster({ server });
-  const given = holder.session!.modules!.get(ActionsModule).commandDeps();
-  const [{ transport }, deps] = [given, { ...given, senders: new AccountConnections(given) }];
+  const { transport, clock } = holder.session!.modules!.get(ActionsModule).commandDeps();
   const bucket = await transport.link!.native!.jetstream().views.kv('b');
   await Promise.all(Array.from({ length: 50 }, (_, n) => bucket.put(`key${n}`, 'x')));
   const listWith = async (limitBytes: number) => {
     let grants = 21;
     const grow = () => (grants-- > 0 ? null : ({ kind: 'overBudget', of: 'account', limitBytes } as const));
     const lease = { grow, turn: () => Promise.resolve(), release: () => undefined };
-    const list = new WatchedKeys(
-      { transport, place: { api: '$JS.API', bucket: 'b' }, deps, stream: stream as StreamKey },
-      '>',
-      lease,
-    );
+    const list = new WatchedKeys({ transport, place: { api: '$JS.API', bucket: 'b' }, clock }, '>', lease);
     const left = new AbortController();
     const followed = list.follow(() => undefined, left.signal);
     await list.filled;
