@@ -19,7 +19,7 @@ function world(views: object, info: object | null = null) {
   const missing = new NatsError('no message found', '404');
   missing.api_error = { code: 404, err_code: 10037, description: missing.message };
   const streams = {
-    info: () => Promise.resolve({ config: {} }),
+    info: () => Promise.resolve({ config: { retention: 'limits' } }),
     getMessage: () => (entry === null ? Promise.reject(missing) : Promise.resolve({ data: Buffer.from(entry) })),
     purge: (_: string, { filter }: { filter: string }) => Promise.resolve(void purged.push(filter)),
   };
