@@ -6,6 +6,7 @@ import type { JsonObject } from '#domain/config/schema/write.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { randomId } from '#lib/random-id.ts';
 import { err, ok } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
 import { readDeliveries, type Delivery } from '#wire/ops/delivered-message.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import { placedConsumerReply, type PlacedConsumer } from '#wire/ops/verification.ts';
@@ -36,6 +37,7 @@ export class ConsumerReader {
   readonly #maxBatch: number;
   readonly #window = new ReadWindow();
   #isBroken = false;
+  #triesLeft = 25;
 
   /** The caller deletes it. Only for Limits retention, where reading removes nothing. */
   static async create(context: ReadContext, from: Count, settings: JsonObject): Queried<ConsumerReader> {
@@ -85,6 +87,11 @@ export class ConsumerReader {
     const pulled = await this.consumer.pull({ batch, expiresMs: 0, graceMs, ...limit, take }, signal);
     if (!pulled.ok) return pulled;
     const { end, bytes } = pulled.value;
+    // A new consumer's subject can reach our server later than the response to its creation.
+    if (end.kind === 'noResponders' && this.delivered === 0 && this.#triesLeft-- > 0) {
+      await sleep(deps.clock, 20, signal);
+      return this.#pull(batch, graceMs);
+    }
     const status = end.kind === 'status' ? end : null;
     if (batch > 1 && deliveries.length === 0 && status?.text.includes('MaxBytes'))
       return this.#pull(1, largeMessageGrace);
