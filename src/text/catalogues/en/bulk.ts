@@ -45,7 +45,7 @@ export default {
   uncounted_other: 'The figures of {{count}} streams are incomplete, so the totals may be higher.',
   named: 'Streams: {{names}}.',
   namedInPart: 'Streams: {{names}}, and {{more}} more.',
-  how: 'Each stream is checked again, changed and verified. Step-downs and purges run several at a time. No further step starts after a problem.',
+  how: 'Each stream is checked again, changed and verified. No further step starts after a problem.',
   share: { scale: 'R{{from}} → R{{to}}', messages: 'Messages: {{messages}}' },
   leftOut_one: '{{count}} stream is left out',
   leftOut_other: '{{count}} streams are left out',

@@ -32,7 +32,7 @@ export default {
   uncounted_other: '{{count}} 个流的数据不完整，实际总数可能更高。',
   named: '流：{{names}}。',
   namedInPart: '流：{{names}}，另有 {{more}} 个。',
-  how: '每个流都会先重新检查、再更改并验证。让位和清除会同时处理多个流。出现问题后不再开始新的步骤。',
+  how: '每个流都会先重新检查、再更改并验证。出现问题后不再开始新的步骤。',
   share: { scale: 'R{{from}} → R{{to}}', messages: '消息：{{messages}}' },
   leftOut_other: '{{count}} 个流不在此次操作之列',
   checkAgain: '重新检查',
