@@ -294,7 +294,7 @@ test('a viewer’s pages load without a refusal, and those of an operator say wh
   const looking = {
     ...{ meta: 'meta-drawing', servers: 'server-row', 'servers/n1': 'server-title', placement: 'placement-matrix' },
     ...{ streams: 'stream-row', [`${stream}/consumers/reader`]: 'consumer-config', consumers: 'consumer-row' },
-    ...{ [stream]: 'activity-link', expected: 'expected-row', clients: 'client-row', accounts: 'account-row' },
+    ...{ [stream]: 'stream-title', expected: 'expected-row', clients: 'client-row', accounts: 'account-row' },
     ...{ 'accounts/APP': 'account-title', access: 'access-row', topology: 'topology-server', activity: 'change-row' },
     'what-if?servers=n1': 'what-if-streams',
   };

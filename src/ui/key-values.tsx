@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 
 export interface KeyValue {
   readonly label: string;
-  /** The label is a name, whose case matters. */
+  /** The label is a name, which may occur twice. */
   readonly isName?: boolean;
   readonly value: ReactNode;
   /** The exact value if `value` is rounded. */
@@ -16,7 +16,7 @@ export function KeyValues({ items, className }: { readonly items: readonly KeyVa
     <dl className={clsx('grid grid-cols-[minmax(6rem,auto)_1fr] gap-x-4 gap-y-1.5', className)}>
       {items.map((item, index) => (
         <div key={item.isName === true ? index : item.label} className="contents">
-          <dt className={clsx('type-label pt-0.5 text-text-3', item.isName === true && 'normal-case')}>{item.label}</dt>
+          <dt className="text-text-3">{item.label}</dt>
           <dd title={item.title} className="min-w-0 break-words">
             {item.value}
           </dd>
@@ -26,12 +26,12 @@ export function KeyValues({ items, className }: { readonly items: readonly KeyVa
   );
 }
 
-/** Headline numbers side by side in one frame. */
+/** Headline numbers side by side. */
 export function StatRow({ items }: { readonly items: readonly KeyValue[] }) {
   return (
-    <dl className="grid grid-cols-2 overflow-hidden rounded-panel border border-line bg-panel @2xl:grid-flow-col @2xl:auto-cols-fr @2xl:grid-cols-none">
+    <dl className="grid grid-cols-2 gap-x-6 gap-y-3 @2xl:grid-flow-col @2xl:auto-cols-fr @2xl:grid-cols-none">
       {items.map((item) => (
-        <div key={item.label} className="-mt-px -ml-px border-t border-l border-line px-3 py-2">
+        <div key={item.label} className="min-w-0">
           <dt className="type-label text-text-3">{item.label}</dt>
           <dd title={item.title} className="type-title">
             {item.value}

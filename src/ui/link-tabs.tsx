@@ -24,21 +24,25 @@ export function LinkTabs({ label, tabs, current }: LinkTabsProps) {
     if (row.current && tab) row.current.scrollLeft = tab.offsetLeft - (row.current.clientWidth - tab.offsetWidth) / 2;
   }, []);
   return (
-    <nav ref={row} aria-label={label} className="relative flex shrink-0 gap-4 overflow-x-auto border-b border-line">
+    <nav
+      ref={row}
+      aria-label={label}
+      className="relative flex shrink-0 gap-5 overflow-x-auto shadow-[inset_0_-1px_var(--line)]"
+    >
       {tabs.map(({ id, label: word, meta, href }) => (
         <a
           key={id}
           href={href}
           aria-current={id === current ? 'page' : undefined}
           className={clsx(
-            '-mb-px flex h-8 shrink-0 items-center gap-1.5 border-b-2 no-underline focus-visible:focus-ring-inset pointer-coarse:h-10',
+            'flex min-h-10 shrink-0 items-center gap-1.5 border-b-2 pt-0.5 no-underline focus-visible:focus-ring-inset',
             id === current
               ? 'border-accent text-text'
               : 'border-transparent text-text-2 hover:text-text forced-colors:border-b-0',
           )}
         >
           {word}
-          {meta !== undefined && <span className="type-mono text-text-3"> {meta}</span>}
+          {meta !== undefined && <span className="type-small text-text-3"> {meta}</span>}
         </a>
       ))}
     </nav>

@@ -4,7 +4,7 @@ import { TableHostContext, useTableHost } from './data-table/table-context.ts';
 
 export interface PanelProps {
   readonly title: ReactNode;
-  /** Shown in monospace capitals next to the title, for example a count or a term. */
+  /** Shown next to the title, for example a count or a term. */
   readonly meta?: ReactNode;
   /** A control or value at the right end of the header. */
   readonly right?: ReactNode;
@@ -14,17 +14,19 @@ export interface PanelProps {
   readonly children: ReactNode;
 }
 
-/** A titled region with a hairline border and no shadow. */
+/** A titled region. It has no frame: a line below its title, or the lines of its rows, set it apart. */
 export function Panel({ title, meta, right, padding = 'normal', className, children }: PanelProps) {
   const heading = useId();
   const [host, slotRef] = useTableHost(true);
   return (
-    <section
-      aria-labelledby={heading}
-      className={clsx('@container flex min-w-0 flex-col rounded-panel border border-line bg-panel', className)}
-    >
+    <section aria-labelledby={heading} className={clsx('@container flex min-w-0 flex-col', className)}>
       <TableHostContext value={host}>
-        <header className="flex min-h-9 flex-wrap items-center gap-x-2.5 gap-y-1 border-b border-line px-3 py-1">
+        <header
+          className={clsx(
+            'flex min-h-9 flex-wrap items-center gap-x-2.5 gap-y-1 py-1',
+            padding === 'normal' && 'border-b border-line',
+          )}
+        >
           <h2 id={heading} className="type-section min-w-0 wrap-anywhere">
             {title}
           </h2>
@@ -39,7 +41,9 @@ export function Panel({ title, meta, right, padding = 'normal', className, child
             <div ref={slotRef} className="-my-1.5 -mr-1.5 flex empty:hidden" />
           </div>
         </header>
-        <div className={clsx('flex min-h-0 min-w-0 flex-1 flex-col', padding === 'normal' && 'p-3')}>{children}</div>
+        <div className={clsx('flex min-h-0 min-w-0 flex-1 flex-col', padding === 'normal' ? 'py-3' : 'bleed')}>
+          {children}
+        </div>
       </TableHostContext>
     </section>
   );

@@ -59,7 +59,7 @@ export function Tabs<Id extends string>({ label, tabs, current, onTab }: TabsPro
               )}
             >
               {tab.label}
-              {tab.meta !== undefined && <span className="type-mono text-text-3">{tab.meta}</span>}
+              {tab.meta !== undefined && <span className="type-small text-text-3">{tab.meta}</span>}
             </button>
           ))}
         </div>

@@ -56,7 +56,7 @@ export function RequestPart({ target, requests, watched }: RequestPartProps) {
     summary: t('live-subjects:request.question', { subject: named(subject), account: named(nameOf(account)) }),
   });
   return (
-    <div className="grid items-start gap-4 @4xl:grid-cols-2">
+    <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-2">
       <Panel title={t('live-subjects:request.tab')}>
         <form noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
           <div className="flex flex-wrap items-start gap-x-3 gap-y-2">

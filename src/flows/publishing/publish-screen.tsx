@@ -162,7 +162,7 @@ function Publisher({
       ? (refusalOf(t, { canSend, isRunning, faults }) ?? fault ?? prohibitionOf(t, draft, model, mayPurge))
       : t(`messages:again.refusal.${obstacle}`);
   return (
-    <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
+    <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
       {original !== null && (
         <div className="min-w-0 @4xl:col-span-2">
           <RepublishPanel stream={stream} message={original} draft={sent} />

@@ -24,7 +24,7 @@ export function AwayView({ away }: { readonly away: AwayServer }) {
   const effect = run.plan?.effect.kind === 'serverGoes' ? run.plan.effect : null;
   const lost = effect?.lost.map(({ account, name }) => `${account}/${name}`) ?? [];
   return (
-    <div className="grid items-start gap-4 @3xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+    <div className="grid items-start gap-x-8 gap-y-4 @3xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
       <Panel title={t('replace:returns.title')}>
         <div className="flex flex-col gap-2">
           <p>{t('replace:returns.withDisk')}</p>

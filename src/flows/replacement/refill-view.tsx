@@ -31,7 +31,7 @@ export function RefillView({ name, refill }: { readonly name: ServerName; readon
     setScaling({ initial: { kind: 'streamScale', replicas }, streams: streams.slice(0, maxBulkStreams) });
   };
   return (
-    <div className="grid items-start gap-4 @3xl:grid-cols-2">
+    <div className="grid items-start gap-x-8 gap-y-4 @3xl:grid-cols-2">
       <Panel title={t('maintenance:step.whole')}>
         <div className="flex flex-col items-start gap-3">
           <p>{t(`replace:fate.${fate}`, { server: literal(name) })}</p>

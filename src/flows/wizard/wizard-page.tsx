@@ -93,7 +93,9 @@ export function WizardPage(props: WizardPageProps) {
             <DraftNotice {...wizard} />
             {notice}
             <div
-              className={step === 'start' ? 'max-w-5xl' : 'grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_22rem]'}
+              className={
+                step === 'start' ? 'max-w-5xl' : 'grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-[minmax(0,1fr)_22rem]'
+              }
             >
               <div
                 ref={form}

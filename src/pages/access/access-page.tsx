@@ -46,7 +46,7 @@ export function AccessPage() {
       ) : report === null ? (
         <Skeleton label={t('model:loading')} lines={6} />
       ) : (
-        <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_minmax(0,1.2fr)]">
+        <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-[minmax(0,1fr)_minmax(0,1.2fr)]">
           <Panel title={t('access:accounts')} meta={formatNumber(rows.length)} padding="none">
             <DataTable
               name="account-access"

@@ -77,7 +77,7 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
     >
       <AccountNotices poll={poll} />
       {jetStream !== null && <Totals usage={jetStream} />}
-      <div className="grid gap-4 @4xl:grid-cols-2">
+      <div className="grid gap-x-8 gap-y-4 @4xl:grid-cols-2">
         {jetStream?.quotas.map((quota) => (
           <QuotaPanel
             key={`${quota.domain} ${quota.tier ?? ''}`}

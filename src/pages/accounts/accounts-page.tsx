@@ -54,7 +54,7 @@ export function AccountsPage() {
     >
       <AccountTabs current="usage" hrefs={accountHrefs(key)} />
       <AccountNotices poll={poll} />
-      <div className="flex min-h-48 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-48 flex-1 flex-col bleed">
         {list === null ? (
           <>
             <TableButtons />

@@ -83,7 +83,7 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
       {unseen.length > 0 && (
         <Notice tone="unknown" title={t('bucket-list:unseen', { accounts: formatList(unseen.map(literal)) })} />
       )}
-      <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-0 flex-1 flex-col bleed">
         {streams.loaded ? (
           <DataTable
             fill

@@ -114,7 +114,7 @@ export function ClientsPage() {
           {t('clients:cut.advice')}
         </Notice>
       )}
-      <div className="flex min-h-48 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-48 flex-1 flex-col bleed">
         <ClientTable
           fill
           poll={poll}

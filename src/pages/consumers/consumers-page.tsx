@@ -98,7 +98,7 @@ export function ConsumersPage() {
       }
     >
       <OmittedConsumers cluster={cluster} />
-      <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-0 flex-1 flex-col bleed">
         {consumers.loaded ? (
           <DataTable
             fill

@@ -59,7 +59,7 @@ export function ExpectedPage() {
   if (status !== null && status.kind !== 'saved')
     return (
       <Page title={t('expected:title')} lead={t('expected:lead')}>
-        <div data-testid="expected-none" className="rounded-panel border border-line bg-panel">
+        <div data-testid="expected-none" className="bleed">
           <EmptyState
             title={t(`expected:${status.kind}.title`)}
             action={SaveExpected === undefined ? readOnly : <SaveExpected replaces={null} />}
@@ -102,7 +102,7 @@ export function ExpectedPage() {
           onChoose={(id) => set({ state: id })}
         />
       )}
-      <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-0 flex-1 flex-col bleed">
         {isLoaded ? (
           <DataTable
             fill

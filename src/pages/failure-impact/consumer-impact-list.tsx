@@ -80,7 +80,7 @@ export function ConsumerImpactList({ servers, streams, consequence }: ConsumerIm
   const rest = concerned.length - maxStreamsQueried;
   if (concerned.length === 0) return <EmptyState title={t('what-if:consumersNone')} />;
   return (
-    <div className="overflow-x-auto rounded-panel border border-line bg-panel">
+    <div className="overflow-x-auto bleed">
       <TableTools
         name="affected-consumers"
         label={t('what-if:lists.consumers')}

@@ -63,7 +63,7 @@ export function FailureImpactPage() {
           <PartialChip cluster={cluster} of={['placement']} />
         </div>
       )}
-      <div className="grid grid-cols-1 items-start gap-4 @3xl:grid-cols-[minmax(13rem,1fr)_minmax(0,3fr)]">
+      <div className="grid grid-cols-1 items-start gap-x-8 gap-y-4 @3xl:grid-cols-[minmax(13rem,1fr)_minmax(0,3fr)]">
         <Panel
           title={t('what-if:simulate')}
           meta={t('what-if:selected', { count: chosen.length })}
@@ -77,7 +77,7 @@ export function FailureImpactPage() {
         >
           <ServerPicker servers={servers} chosen={new Set(chosen)} onChoose={choose} />
         </Panel>
-        <div className="grid min-w-0 grid-cols-1 items-start gap-4 @5xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
+        <div className="grid min-w-0 grid-cols-1 items-start gap-x-8 gap-y-4 @5xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
           <Panel title={asked.length === 0 ? t('what-if:none') : <Without servers={asked} />} padding="none">
             {asked.length === 0 ? (
               <EmptyState title={t('what-if:noneBody')} />

@@ -39,7 +39,7 @@ export function ImpactTabs({ fates, consumers, current, onList }: ImpactTabsProp
             label: t(`what-if:lists.${id}`),
             meta: formatCount(fates[id].length),
             content: () => (
-              <div className="rounded-panel border border-line bg-panel">
+              <div className="bleed">
                 {fates[id].length === 0 ? (
                   <EmptyState title={t('what-if:lists.none')} />
                 ) : (

@@ -102,7 +102,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
           <Chosen chosen={chosen} onClear={() => onChoose([])} />
         )}
       </Panel>
-      <div className="grid gap-4 @4xl:grid-cols-[minmax(0,5fr)_minmax(0,3fr)]">
+      <div className="grid gap-x-8 gap-y-4 @4xl:grid-cols-[minmax(0,5fr)_minmax(0,3fr)]">
         <Panel title={t('meta:elections')}>
           <div className="flex flex-col gap-2">
             <MetaTimeline spans={spans} />

@@ -34,7 +34,7 @@ export function BalanceView({ placement, values, set }: ViewProps) {
   const off = skewed(totals, measure).map(({ column }) => literal(column.name));
   const more = off.length - maxNamesShown;
   return (
-    <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+    <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
       <Panel
         title={t('placement:views.balance')}
         right={

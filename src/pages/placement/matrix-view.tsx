@@ -95,7 +95,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
         onCsv={saveCsv}
       />
       {undrawn && <Notice tone="unknown" title={t('placement:noImage')} announce />}
-      <div className="grid flex-1 grid-rows-[minmax(26rem,1fr)_auto] gap-4 @4xl:min-h-0 @4xl:grid-cols-[minmax(0,1fr)_20rem] @4xl:grid-rows-[minmax(0,1fr)]">
+      <div className="grid flex-1 grid-rows-[minmax(26rem,1fr)_auto] gap-x-8 gap-y-4 @4xl:min-h-0 @4xl:grid-cols-[minmax(0,1fr)_20rem] @4xl:grid-rows-[minmax(0,1fr)]">
         <div className="flex min-h-0 min-w-0 flex-col gap-2">
           <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
             <ZonePicks servers={placement.servers} chosen={chosen} onChoose={choose} />

@@ -44,7 +44,7 @@ export function ZonesView({ placement, values, set }: ViewProps) {
   );
   if (by === undefined)
     return (
-      <div className="rounded-panel border border-line bg-panel">
+      <div className="bleed">
         <EmptyState title={t('placement:zones.noTags')}>{t('placement:zones.noTagsBody')}</EmptyState>
       </div>
     );

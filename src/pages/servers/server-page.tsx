@@ -142,7 +142,7 @@ function Workings({ server }: { readonly server: ServerModel }) {
         ]}
       />
       <History server={server.name} />
-      <div className="grid gap-4 @4xl:grid-cols-2">
+      <div className="grid gap-x-8 gap-y-4 @4xl:grid-cols-2">
         <Panel title={t('servers:jetstream')} right={<PanelAge at={server.totalsAt} />} className={old}>
           <KeyValues items={jetstreamFacts(t, server, isAlone)} />
         </Panel>

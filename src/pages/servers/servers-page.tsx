@@ -60,7 +60,7 @@ export function ServersPage() {
       }
     >
       <NarrowMutes />
-      <div className="rounded-panel border border-line bg-panel">
+      <div className="bleed">
         {!servers.loaded ? (
           <TableSkeleton label={t('model:loading')} />
         ) : (

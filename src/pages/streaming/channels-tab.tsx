@@ -37,7 +37,7 @@ export function ChannelsTab({ system, isStale }: ChannelsTabProps) {
   if (system.channels !== null) return <Channels system={system} list={system.channels} isStale={isStale} />;
   return (
     <>
-      <div className="rounded-panel border border-line bg-panel">
+      <div className="bleed">
         <EmptyState title={t('streaming:channels.unknown')}>{t('streaming:needsMonitor')}</EmptyState>
       </div>
       <MonitorsPanel monitors={system.monitors} isStale={isStale} />

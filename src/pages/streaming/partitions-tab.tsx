@@ -51,7 +51,7 @@ export function PartitionsTab({ system, isStale }: { readonly system: StreamingS
   }, [partitions, overlaps]);
   if (partitions.length === 0) {
     return (
-      <div className="rounded-panel border border-line bg-panel">
+      <div className="bleed">
         <EmptyState title={t('streaming:partitions.none')}>{t('streaming:partitions.noneBody')}</EmptyState>
       </div>
     );
@@ -85,7 +85,7 @@ export function PartitionsTab({ system, isStale }: { readonly system: StreamingS
           <p>{t('streaming:partitions.overlapAdvice')}</p>
         </Notice>
       )}
-      <div className="grid items-start gap-4 @4xl:grid-cols-[3fr_2fr]">
+      <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-[3fr_2fr]">
         <Panel title={t('streaming:partitions.patterns')} padding="none">
           <DataTable
             isUrgent

@@ -225,7 +225,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
       {facts !== null && facts.priorityGroups.length > 0 && (
         <ConsumerGroupsPanel consumer={consumer.key} groups={facts.priorityGroups} />
       )}
-      <div className="grid gap-4 @3xl:grid-cols-2">
+      <div className="grid gap-x-8 gap-y-4 @3xl:grid-cols-2">
         <ConsumerPositions consumer={consumer} />
         <ConsumerConfigPanel consumer={consumer} detail={detail} failure={failure} />
       </div>

@@ -29,7 +29,7 @@ export function StreamOverview({ stream }: { readonly stream: StreamModel }) {
       {stream.config?.mirrorOf != null && <FailoverPanel stream={stream} />}
       <Deferred>
         <History stream={stream} />
-        <div className="grid items-start gap-4 @4xl:grid-cols-2">
+        <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-2">
           <ReplicasSummary stream={stream} />
           <ConsumersSummary stream={stream} />
         </div>

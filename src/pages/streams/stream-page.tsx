@@ -43,15 +43,13 @@ export function StreamPage({ stream: key, tab }: StreamPageProps) {
   return (
     <Page
       fill={isContent}
-      isSteady
+      tabs={<StreamTabs stream={key} current={tab} />}
       title={stream ? <Title stream={stream} /> : <Name text={streamPlace(key).name} />}
-      lead={stream && <Lead stream={stream} />}
+      lead={isContent ? undefined : stream && <Lead stream={stream} />}
       actions={stream && StreamActions && <StreamActions key={key} stream={stream} />}
     >
       <HandoverNotice stream={key} />
-      <StreamTabs stream={key} current={tab}>
-        {isContent ? <Content stream={key} tab={tab} /> : <Reported stream={key} tab={tab} />}
-      </StreamTabs>
+      {isContent ? <Content stream={key} tab={tab} /> : <Reported stream={key} tab={tab} />}
     </Page>
   );
 }

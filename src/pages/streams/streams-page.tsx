@@ -136,7 +136,7 @@ export function StreamsPage() {
           isPartial={isReading || unseen.length > 0}
         />
       )}
-      <div className="flex min-h-40 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-40 flex-1 flex-col bleed">
         {shown === null ? (
           <TableSkeleton label={t('model:loading')} lines={12} />
         ) : (

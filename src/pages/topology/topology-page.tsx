@@ -96,7 +96,7 @@ function Topology({ topology, told: hasReports }: { readonly topology: TopologyM
     <>
       {!hasReports && live && <Notice tone="unknown" title={t('topology:noReports')} />}
       <TopologyStats topology={topology} />
-      <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_20rem]">
+      <div className="grid items-start gap-x-8 gap-y-4 @4xl:grid-cols-[minmax(0,1fr)_20rem]">
         <Panel
           title={t('topology:drawing')}
           right={

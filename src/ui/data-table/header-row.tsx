@@ -53,7 +53,7 @@ export function HeaderRow<Row>({ table, layout, before, sort, onSort }: HeaderRo
         role="row"
         aria-rowindex={1}
         onKeyDown={onKeyDown}
-        className="group grid items-stretch border-b border-line bg-panel"
+        className="group grid items-stretch border-b border-line bg-ground"
         style={{ gridTemplateColumns: layout.template, height: layout.headHeight }}
       >
         {layout.line1.map((column, at) => (
@@ -103,7 +103,7 @@ function HeaderCell<Row>({ column, before, after, isStop, onFocus, sort, onSort 
             onSort(nextSort(column, sort));
           }}
         >
-          <span className="truncate uppercase">{column.header}</span>
+          <span className="truncate">{column.header}</span>
           {direction === 'ascending' && <ArrowUp size={12} aria-hidden className="shrink-0" />}
           {direction === 'descending' && <ArrowDown size={12} aria-hidden className="shrink-0" />}
         </button>

@@ -79,7 +79,7 @@ function leastDistance(theme: Theme, some: readonly string[], others: readonly s
 }
 
 describe.each(Object.entries(themes))('the %s theme', (_name, theme) => {
-  const grounds = ['canvas', 'panel', 'raised'];
+  const grounds = ['canvas', 'sidebar', 'panel', 'raised'];
 
   it('has the same tokens as the other theme', () => {
     expect(Object.keys(theme).toSorted()).toEqual(Object.keys(themes['dark']!).toSorted());
@@ -96,6 +96,10 @@ describe.each(Object.entries(themes))('the %s theme', (_name, theme) => {
     for (const ground of grounds) expect(contrast(theme[tone]!, theme[ground]!)).toBeGreaterThanOrEqual(3);
     expect(contrast(theme[`${tone}-ink`]!, theme[`${tone}-tint`]!)).toBeGreaterThanOrEqual(4.5);
     expect(contrast(theme['text-2']!, theme[`${tone}-tint`]!)).toBeGreaterThanOrEqual(4.5);
+  });
+
+  it.each(['violet', 'pink', 'blue', 'green', 'grey'])('keeps a %s label readable', (colour) => {
+    expect(contrast(theme[`label-${colour}`]!, theme[`label-${colour}-tint`]!)).toBeGreaterThanOrEqual(4.5);
   });
 
   it('gives control borders 3:1 contrast and keeps text on filled controls readable', () => {

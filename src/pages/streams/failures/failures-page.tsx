@@ -73,7 +73,7 @@ function Listed({ scope }: { readonly scope: FailureScope }) {
   return (
     <>
       {error !== null && <Notice tone="unknown" title={describeServiceRefusal(t, error) ?? t('failures:notRenewed')} />}
-      <div className="flex min-h-80 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <div className="flex min-h-80 flex-1 flex-col bleed">
         {listing === null ? (
           error === null && <TableSkeleton label={t('model:loading')} lines={12} />
         ) : (
