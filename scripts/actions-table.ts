@@ -1,7 +1,7 @@
 /**
  * `npm run docs:actions`: runs every action on real servers of each release line. Writes a table of outcomes to
- * `docs/reference/actions.md` and the detailed results to `.cache/reports/actions.md`. Fails without writing either if a
- * test fails, or if an action is untested on a line with full support.
+ * `docs/internals/outcomes.md` and the detailed results to `.cache/reports/actions.md`. Fails without writing either
+ * if a test fails, or if an action is untested on a line with full support.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { outcomeTable, row, untestedIn, type Proof } from './actions-table/outcome-table.ts';
@@ -15,7 +15,7 @@ export interface Test {
   meta?: { proofs?: Proof[] };
 }
 
-const file = `${root}/docs/reference/actions.md`;
+const file = `${root}/docs/internals/outcomes.md`;
 const reports = `${cacheDirectory}/reports`;
 const [begin, end] = ['<!-- made by npm run docs:actions -->', '<!-- end -->'];
 /** The plan generator's smallest run has every action. It needs an account's API, which 2.9 does not offer. */
@@ -56,7 +56,9 @@ function write(report: string) {
   writeFileSync(file, `${before}${begin}\n\n${outcomeTable(proofs)}\n\n${end}${after}`);
   mkdirSync(reports, { recursive: true });
   writeFileSync(`${reports}/actions.md`, details(tests));
-  console.log(`Wrote ${proofs.length} results to docs/reference/actions.md, with details in .cache/reports/actions.md`);
+  console.log(
+    `Wrote ${proofs.length} results to docs/internals/outcomes.md, with details in .cache/reports/actions.md`,
+  );
 }
 
 /** Every distinct result, with its reason or error code and the test that produced it. */

@@ -2,7 +2,7 @@ import { TestRunner } from 'vitest';
 import type { Line } from '#scripts/nats-server/lines.ts';
 import type { CommandKind, Outcome } from '#domain/actions/commands/command.ts';
 
-/** An action's outcome on real servers. `npm run docs:actions` generates `docs/reference/actions.md` from these. */
+/** An action's outcome on real servers. `npm run docs:actions` generates `docs/internals/outcomes.md` from these. */
 interface Proof {
   readonly line: Line;
   readonly kind: CommandKind;

@@ -75,7 +75,7 @@ async function drain(consumer: Consumer): Promise<readonly JsMsg[]> {
   return messages;
 }
 
-/** As docs/reference/streaming-move.md defines it. */
+/** As docs/use/nats-streaming.md defines it. */
 function digestOf(messages: readonly JsMsg[]): string {
   const hash = createHash('sha256');
   for (const { seq, headers, data } of messages) {
