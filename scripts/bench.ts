@@ -1,6 +1,6 @@
 /**
  * `npm run bench [-- JOB… OPTION…]` times jobs beside the nats CLI. `npm run bench model|live [NAME]` measures the
- * engine or the pages. See `docs/reference/performance.md`.
+ * engine or the pages. See `docs/internals/benchmarks.md`.
  */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';

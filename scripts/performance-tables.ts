@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { root } from './setup/run.ts';
 import { formatted, latestResults, statistics } from './test/bench-results.ts';
 
-const file = `${root}/docs/reference/performance.md`;
+const pages = ['docs/reference/performance.md', 'docs/internals/benchmarks.md'];
 const results = latestResults();
 const cellsOf = (row: string) => row.slice(2, -2).split(' | ');
 
@@ -35,10 +35,14 @@ function renewedJob(row: string, head: string): string {
   return `| ${figures.join(' | ')} |`;
 }
 
-const page = readFileSync(file, 'utf8').replaceAll(/^\|.*(\n\|.*)+/gm, (table) => {
+function renewedTable(table: string): string {
   const [head = '', rule, ...rows] = table.split('\n');
   const renew = head.startsWith('| Job |') ? renewedJob : renewed;
   return [head, rule, ...rows.map((row) => renew(row, head))].join('\n');
-});
-writeFileSync(file, page);
-console.log('Wrote docs/reference/performance.md. Check that the text beside the tables still holds.');
+}
+
+for (const page of pages) {
+  const file = `${root}/${page}`;
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/^\|.*(\n\|.*)+/gm, renewedTable));
+  console.log(`Wrote ${page}. Check that the text beside the tables still holds.`);
+}

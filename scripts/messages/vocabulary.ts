@@ -1,4 +1,4 @@
-/** Words that have no correct use in the interface, each with the term of `docs/reference/glossary.md` to use instead. */
+/** Words that have no correct use in the interface, each with the term of `docs/internals/glossary.md` to use instead. */
 
 import type { Messages } from './catalogues.ts';
 

@@ -23,9 +23,10 @@ function rowsUnder(heading: string): readonly (readonly string[])[] {
 }
 
 export function documentedOperations(): readonly DocumentedOperation[] {
-  return rowsUnder('Operations').flatMap(([, names, ...cells]) => {
-    const roles = tableRoles.filter((_, column) => cells[column] === 'Yes');
-    const narrowed = { byTenant: cells[4] === 'Yes', scopes: namesIn(cells[5]) };
+  return rowsUnder('Operations').flatMap(([, names, lowestRole, tenant, scopes]) => {
+    const lowest = tableRoles.findIndex((role) => role === lowestRole?.toLowerCase());
+    const roles = lowest === -1 ? [] : tableRoles.slice(lowest);
+    const narrowed = { byTenant: tenant === 'Yes', scopes: namesIn(scopes) };
     return namesIn(names).map((operation) => ({ operation, roles, ...narrowed }));
   });
 }

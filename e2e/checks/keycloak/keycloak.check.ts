@@ -1,4 +1,4 @@
-/** Keycloak with its defaults, and only the steps of `docs/operate/identity-providers.md`. */
+/** Keycloak with its defaults, and only the steps of `docs/operate/single-sign-on.md`. */
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { stopServices } from '#e2e/support/service.ts';

@@ -67,7 +67,7 @@ export function personInClaims(
 }
 
 const unverifiedAdvice =
-  'Its claim "email_verified" is false. Mark the address as verified at the provider, or set --oidc-name-claim to a claim that people cannot choose, such as sub. authentik sends false for everyone until its scope mapping for "email" is changed. See docs/operate/identity-providers.md.';
+  'Its claim "email_verified" is false. Mark the address as verified at the provider, or set --oidc-name-claim to a claim that people cannot choose, such as sub. authentik sends false for everyone until its scope mapping for "email" is changed. See docs/operate/single-sign-on.md.';
 
 const uncheckedAdvice =
   'It sends no claim "email_verified". Set --oidc-name-claim to a claim that people cannot choose: oid at Entra ID, otherwise sub. If nobody can choose their address there, give --oidc-name-claim email.';
