@@ -99,7 +99,6 @@ const owners = {
   'nats\\.ws': 'transport',
   'ws/': 'service',
   birpc: 'service',
-  'hash-wasm': 'service',
   'openid-client': 'service',
   'https-proxy-agent': 'service',
   '@tanstack/react-query': '(state|app)',

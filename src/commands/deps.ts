@@ -4,7 +4,7 @@ import type { StreamingSource } from '#collect/streaming/streaming-source.ts';
 import type { ContentBudget } from '#domain/account/content-budget.ts';
 import type { AuditLog } from '#domain/actions/audit/log.ts';
 import type { Clock } from '#domain/base/clock.ts';
-import type { Checksums } from '#domain/base/files.ts';
+import type { Sha256 } from '#domain/base/files.ts';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import type { Loss } from '#domain/cluster/losses/loss.ts';
@@ -76,7 +76,7 @@ export interface CommandDeps extends RunnerHost {
         readonly dial: () => Promise<Result<Transport, LinkProblem>>;
       }
     | undefined;
-  readonly checksums?: Checksums | undefined;
+  readonly sha256?: Sha256 | undefined;
   /** The NATS Streaming system of this name, after an attempt to connect it. `null`: there is none. */
   readonly streaming: (name: string) => Promise<StreamingSource | null>;
   /** Where actions are recorded. */

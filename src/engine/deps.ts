@@ -2,7 +2,7 @@ import type { Commands } from '#commands/create-commands.ts';
 import type { CommandDeps } from '#commands/deps.ts';
 import type { ContentBudget } from '#domain/account/content-budget.ts';
 import type { Clock } from '#domain/base/clock.ts';
-import type { Checksums } from '#domain/base/files.ts';
+import type { Sha256 } from '#domain/base/files.ts';
 import type { StreamingSignIn } from '#domain/streaming/system/system.ts';
 import type { Result } from '#lib/result.ts';
 import type { ConnectOptions, LinkProblem, Transport } from '#transport/transport.ts';
@@ -46,7 +46,7 @@ export interface EngineDeps {
   readonly stateFault?: () => string | null;
   /** Of the service, whose pages share its memory and its connections. */
   readonly contentBudget?: ContentBudget;
-  readonly checksums?: Checksums;
+  readonly sha256?: Sha256;
   /** Only the service converts streams and fails over. */
   readonly openHandovers?: (context: ModuleContext) => EngineModule;
   /** `null` if the browser has no key store, in which case credentials cannot be sealed. */

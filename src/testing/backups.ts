@@ -1,4 +1,4 @@
-import { crc32c } from '#domain/backups/crc32c.ts';
+import crc32c from 'crc-32/crc32c.js';
 import { tarHeader, tarPadding } from '#domain/backups/tar.ts';
 import recorded from './recorded-backups.json' with { type: 'json' };
 
@@ -30,7 +30,7 @@ export function s2Chunk(type: number, ...parts: readonly Uint8Array[]): Uint8Arr
 
 /** A block's checksum as S2 encodes it. */
 export function checksum(block: Uint8Array): Uint8Array<ArrayBuffer> {
-  const crc = crc32c(block);
+  const crc = crc32c.buf(block);
   const masked = (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;
   return new Uint8Array([masked & 255, (masked >>> 8) & 255, (masked >>> 16) & 255, masked >>> 24]);
 }

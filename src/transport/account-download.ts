@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { JsMsg } from 'nats.ws';
-import type { Checksums } from '#domain/base/files.ts';
+import type { Sha256 } from '#domain/base/files.ts';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import { isRecord } from '#lib/is-record.ts';
 import type { Result } from '#lib/result.ts';
@@ -19,7 +19,7 @@ export function getObject(
   { entry }: { readonly entry: string },
   take: (chunk: Uint8Array, size: number) => Promise<void>,
   signal: AbortSignal,
-  newHash: Checksums['sha256'] = () => sha256.create(),
+  newHash: Sha256 = () => sha256.create(),
 ): Promise<Result<{ readonly info: unknown } | null, StoreError>> {
   return runStoreOperation(transport, 'read', async (native) => {
     const info = await entryFields(jetstream(native, api), bucket, entry);

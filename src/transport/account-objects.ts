@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { JetStreamClient } from 'nats.ws';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
-import type { Checksums, FileSource } from '#domain/base/files.ts';
+import type { Sha256, FileSource } from '#domain/base/files.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { Result } from '#lib/result.ts';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
@@ -49,7 +49,7 @@ export function putObject(
   { entry, name, description, content, revision }: Upload,
   listener: UploadListener,
   signal: AbortSignal,
-  newHash: Checksums['sha256'] = () => sha256.create(),
+  newHash: Sha256 = () => sha256.create(),
 ): Promise<Result<unknown, StoreError>> {
   return runStoreOperation(transport, 'change', async (native) => {
     if (name === '') throw new Error('name cannot be empty');
@@ -92,7 +92,7 @@ async function sendChunks(
   client: JetStreamClient,
   subject: string,
   chunks: AsyncIterable<Uint8Array>,
-  hash: ReturnType<Checksums['sha256']>,
+  hash: ReturnType<Sha256>,
   { begun, acknowledged }: UploadListener,
 ) {
   const acks: Promise<void>[] = [];

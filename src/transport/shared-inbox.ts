@@ -5,8 +5,8 @@ import { anyToken, below, subject, type Subject } from './subject.ts';
 /** One wildcard subscription for the replies to all requests of a link, because an account may limit subscriptions. */
 export class SharedInbox {
   readonly #root: Subject;
-  /** By the last token of the reply subject. */
-  readonly #handlers = new Map<string, LinkHandler>();
+  /** By the number that ends the reply subject. */
+  readonly #handlers = new Map<number, LinkHandler>();
   #opened = 0;
   isDenied = false;
 
@@ -14,7 +14,7 @@ export class SharedInbox {
     const root = [...prefix, randomId()];
     this.#root = subject(...root);
     link.subscribe(subject(...root, anyToken), {
-      message: (message) => this.#handlers.get(message.subject.slice(this.#root.length + 1))?.message(message),
+      message: (message) => this.#handlers.get(Number(message.subject.slice(this.#root.length + 1)))?.message(message),
       denied: () => {
         this.isDenied = true;
         for (const handler of [...this.#handlers.values()]) handler.denied();
@@ -25,10 +25,9 @@ export class SharedInbox {
   /** `null`: the user may not subscribe to it, as with the permission `_INBOX.*`. */
   open(handler: LinkHandler): ReplyInbox | null {
     if (this.isDenied) return null;
-    this.#opened += 1;
-    const token = String(this.#opened);
-    this.#handlers.set(token, handler);
-    return { subject: below(this.#root, token), close: () => void this.#handlers.delete(token) };
+    const number = (this.#opened += 1);
+    this.#handlers.set(number, handler);
+    return { subject: below(this.#root, String(number)), close: () => void this.#handlers.delete(number) };
   }
 }
 

@@ -2,7 +2,7 @@ import type { AccountQueries } from '#contract/contract.ts';
 import { ArchiveCheck } from '#domain/backups/archive-check.ts';
 import type { ArchiveContents, ArchiveFormat } from '#domain/backups/archive-reader.ts';
 import { maxBackupJsonBytes, type BackupFault, type BackupFolder, type ChosenFile } from '#domain/backups/backup.ts';
-import { maxBackupBytes, type Checksums, type FileSource } from '#domain/base/files.ts';
+import { maxBackupBytes, type FileSource } from '#domain/base/files.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { descriptionFamily, type BackupDescription } from '#wire/ops/backup.ts';
@@ -60,9 +60,8 @@ export async function checkData(
   data: FileSource,
   signal: AbortSignal,
   onProgress: (bytes: number) => void,
-  checksums?: Checksums,
 ): Promise<Result<CheckedData | null, BackupFault>> {
-  const check = new ArchiveCheck(checksums);
+  const check = new ArchiveCheck();
   return fromDisk(async () => {
     for (let at = 0; at < data.size; at += readSize) {
       if (signal.aborted) return ok(null);

@@ -50,7 +50,7 @@ export function backupJob(
   const tokens = apiSubject(deps.apiPrefix(account, domain), ['STREAM', 'SNAPSHOT', name]);
   if (!tokens.ok) return tokens;
   return ok(({ signal, changed }) => {
-    const backup = new Backup(backupName(name, new Date(deps.clock.now())), deps, changed);
+    const backup = new Backup(backupName(name, new Date(deps.clock.now())), changed);
     return {
       report: () => ({ report: backup.report }),
       run: () =>
@@ -66,7 +66,7 @@ export function backupJob(
 
 class Backup {
   #report: BackupReport;
-  readonly #check: ArchiveCheck;
+  readonly #check = new ArchiveCheck();
   #begun: SnapshotResponse | null = null;
   /** Why the snapshot request was rejected. */
   #refusal: AccountQueryError | null = null;
@@ -74,10 +74,8 @@ class Backup {
 
   constructor(
     name: string,
-    { checksums }: PipelineDeps,
     private readonly changed: () => void,
   ) {
-    this.#check = new ArchiveCheck(checksums);
     this.#report = {
       ...{ kind: 'backup', stage: 'asking', bytes: 0, unpacked: 0, holding: null, contents: null, fault: null },
       ...{ name, content: null },

@@ -80,7 +80,7 @@ export class RestoreRun {
     if (!file.ok) return this.#unusable(file.error);
     this.#update({ size: file.value.data.size });
     const onProgress = (bytes: number) => this.#update({ bytes });
-    const contents = await checkData(file.value.data, this.signal, onProgress, this.deps.checksums);
+    const contents = await checkData(file.value.data, this.signal, onProgress);
     if (!contents.ok) return this.#unusable(contents.error);
     if (contents.value === null) return null;
     const { consumerSettings } = contents.value;

@@ -44,7 +44,7 @@ export function downloadJob(
 }
 
 async function download(
-  { checksums }: PipelineDeps,
+  { sha256 }: PipelineDeps,
   transport: Transport,
   place: BucketAddress,
   wanted: WantedObject,
@@ -63,7 +63,7 @@ async function download(
     transfer.at(bytes, size, written?.ok && !signal.aborted ? sink.stream?.(size) : null);
   };
   const stopped = AbortSignal.any([signal, unwanted.signal]);
-  const got = await getObject(transport, place, wanted, take, stopped, checksums?.sha256);
+  const got = await getObject(transport, place, wanted, take, stopped, sha256);
   if (transfer.report.fault !== undefined) return { kind: 'unreadable' };
   if (unwanted.signal.aborted) return { kind: 'tooLarge', limitBytes: maxDownloadBytes };
   if (!got.ok) return clientFailure(got.error);

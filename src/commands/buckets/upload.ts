@@ -54,7 +54,7 @@ async function upload(
     { entry, name, description, content, revision },
     listener,
     signal,
-    deps.checksums?.sha256,
+    deps.sha256,
   );
   if (put.ok) {
     transfer.done(readRow(entry, put.value), null);

@@ -24,7 +24,7 @@ import { sequenceAt } from '#commands/messages/sequence-at.ts';
 import { readRoom, wouldDisplace } from '#commands/publishing/room.ts';
 import { asLack, compareRange, digestsOf, endOf } from './compare.ts';
 import { proveLeaderIntact } from './intact-leader.ts';
-import { digested, digestOfDelivered } from '#commands/verification/digest.ts';
+import { digested, digestOf } from '#commands/verification/digest.ts';
 import { must, stopStep } from './step-error.ts';
 import { tally, type Step, type HandoverContext } from './step.ts';
 
@@ -85,7 +85,7 @@ async function findHeld(context: HandoverContext, first: number, promoted: SeenS
     for (const message of messages) {
       const { seq, time, digest } = digested(message);
       seek(digest, { seq, time: headerValue(message, 'Nats-Msg-Id') === null ? time : null, as: 'inBoth' });
-      const asRecovered = digestOfDelivered(message.subject, recoveredHeaders(context, message), message.body);
+      const asRecovered = digestOf(message.subject, recoveredHeaders(context, message), message.body);
       seek(asRecovered, { seq, time: null, as: 'recovered' });
     }
     count += messages.length;

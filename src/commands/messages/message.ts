@@ -47,10 +47,11 @@ export async function getMessage(
 
 /** Builds the JSON by hand, because a sequence may be too large for a JavaScript number. */
 export function bodyOf(query: Readonly<Record<string, Count | string | undefined>> | MessageQuery): string {
-  const parts = Object.entries(query).flatMap(([name, value]: [string, Count | string | undefined]) =>
-    value === undefined ? [] : [`"${name}":${typeof value === 'string' ? JSON.stringify(value) : String(value)}`],
-  );
-  return `{${parts.join(',')}}`;
+  let fields = '';
+  for (const [name, value] of Object.entries<Count | string | undefined>({ ...query }))
+    if (value !== undefined)
+      fields += `,"${name}":${typeof value === 'string' ? JSON.stringify(value) : String(value)}`;
+  return `{${fields.slice(1)}}`;
 }
 
 function queryOf(at: MessageAt): MessageQuery {

@@ -171,11 +171,12 @@ class PublishSeries {
   #next(length: number): readonly Publication[] {
     const { subject, body, headers, id } = this.args;
     const time = new Date(this.deps.clock.now()).toISOString();
+    const sameBody = body.includes('{{n}}') ? null : shortLivedBytes(fillTemplate(body, { n: 0, time }));
     return Array.from({ length }, (_, at) => {
       const marks = { n: this.#counts.next + at, time };
       return {
         subject: fillTemplate(subject, marks),
-        body: shortLivedBytes(fillTemplate(body, marks)),
+        body: sameBody ?? shortLivedBytes(fillTemplate(body, marks)),
         headers: headers.map(([name, value]) => [name, fillTemplate(value, marks)]),
         id: id === null ? null : fillTemplate(id, marks),
         lastSequence: null,

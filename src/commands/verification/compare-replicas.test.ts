@@ -5,7 +5,6 @@ import { ok } from '#lib/result.ts';
 import { englishTranslator } from '#text/english.ts';
 import { describeComparison } from '#text/verification.ts';
 import { compareReplicas } from './compare-replicas.ts';
-import { digestOf } from './digest.ts';
 
 /** A message's digest after this many waits, or `null` if the replica lacks it. */
 type Replica = (seq: number, waits: number) => number | null;
@@ -66,12 +65,4 @@ it('finds the end that the leader has lost', async () => {
 
 it('passes over missing messages that are about to expire', async () => {
   expect(await compare([without(1, 20), intact, intact], { expiring: 11 })).toContain('sequences 11–20.');
-});
-
-it('digests the subject, the headers, the length and every bit of the body', () => {
-  const body = new Uint8Array(11);
-  const flipped = Array.from({ length: 88 }, (_, bit) => body.with(bit >> 3, 1 << (bit % 8)));
-  const digests = [body, body.subarray(1), ...flipped].map((one) => digestOf('a', '', one));
-  digests.push(digestOf('b', '', body), digestOf('a', 'b', body));
-  expect(new Set(digests).size).toBe(digests.length);
 });

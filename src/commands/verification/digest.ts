@@ -2,42 +2,63 @@ import { treatmentsOf } from '#domain/copying/headers.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import type { DigestedMessage } from './reader.ts';
 
+type HeaderFields = readonly (readonly [string, string])[];
+
+/** The two halves of the digest that is being made. */
+const state = new Int32Array(2);
+/** Making a view takes as long as digesting 100 bytes, and most bodies share their buffer with the one before. */
+let words: DataView = new DataView(new ArrayBuffer(0));
+
 /**
  * 53 bits of a message's subject, headers and body. It finds damage, not forgery: a cryptographic hash in JavaScript
- * would take several times as long as the read.
+ * would take several times as long as the read. It leaves out the conditions of a publish and the marks of a batch,
+ * because a mirror removes them.
  */
-export function digestOf(subject: string, headers: string, body: Uint8Array): number {
-  const head = headers === '' ? subject : `${subject} ${headers}`;
-  const words = new DataView(body.buffer, body.byteOffset, body.length);
-  const size = body.length | 0;
-  let low = head.length;
-  let high = size;
-  for (let at = 0; at < head.length; at += 1) {
-    low = mixLow(low, head.charCodeAt(at));
-    high = mixHigh(high, low);
+export function digestOf(subject: string, headers: HeaderFields, body: Uint8Array): number {
+  state[0] = 0;
+  state[1] = body.length;
+  mixText(subject);
+  for (const [name, value] of headers) {
+    if (name.startsWith('Nats-') && treatmentsOf(name).mirror !== 'kept') continue;
+    mixText(name);
+    mixText(value);
   }
-  for (let at = 0; at < size; at += at + 4 <= size ? 4 : 1) {
-    low = mixLow(low, at + 4 <= size ? words.getInt32(at, true) : words.getUint8(at));
-    high = mixHigh(high, low);
-  }
-  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+  mixBytes(body);
+  return (state[1] >>> 11) * 2 ** 32 + (state[0] >>> 0);
 }
 
-/** Leaves out the conditions of a publish and the marks of a batch, because a mirror removes them. */
-export function digestOfDelivered(
-  subject: string,
-  headers: readonly (readonly [string, string])[],
-  body: Uint8Array,
-): number {
-  const kept = headers.filter(([name]) => !name.startsWith('Nats-') || treatmentsOf(name).mirror === 'kept');
-  return digestOf(subject, kept.join('\n'), body);
+function mixText(text: string): void {
+  let low = mixLow(state[0] ?? 0, ~text.length);
+  let high = mixHigh(state[1] ?? 0, low);
+  for (let at = 0; at < text.length; at += 1) {
+    low = mixLow(low, text.charCodeAt(at));
+    high = mixHigh(high, low);
+  }
+  state[0] = low;
+  state[1] = high;
+}
+
+function mixBytes({ buffer, byteOffset, length }: Uint8Array): void {
+  if (words.buffer !== buffer) words = new DataView(buffer);
+  const view = words;
+  const end = (byteOffset + length) | 0;
+  let low = state[0] ?? 0;
+  let high = state[1] ?? 0;
+  let at = byteOffset | 0;
+  for (; at + 4 <= end; at += 4) {
+    low = mixLow(low, view.getInt32(at, true));
+    high = mixHigh(high, low);
+  }
+  for (; at < end; at += 1) {
+    low = mixLow(low, view.getUint8(at));
+    high = mixHigh(high, low);
+  }
+  state[0] = low;
+  state[1] = high;
 }
 
 export function digested({ seq, time, subject, headers, body }: StoredMessage): DigestedMessage {
-  const digest =
-    headers.kind === 'read'
-      ? digestOfDelivered(subject, headers.fields, body)
-      : digestOf(subject, headers.block.join(), body);
+  const digest = digestOf(subject, headers.kind === 'read' ? headers.fields : [['', headers.block.toHex()]], body);
   return { seq: Number(seq), time, bytes: body.length, digest };
 }
 

@@ -1,5 +1,4 @@
 import { err, ok, type Result } from '#lib/result.ts';
-import type { Checksums } from '#domain/base/files.ts';
 import type { JsonObject } from '#domain/config/schema/write.ts';
 import {
   initialArchiveProgress,
@@ -21,16 +20,12 @@ export class ArchiveCheck {
   readonly consumers: JsonObject[] = [];
   readonly #progress: ArchiveProgress = { ...initialArchiveProgress };
   readonly #entries = new ByteFeeder(readArchive(this.#progress, (settings) => this.consumers.push(settings)));
-  readonly #packed: S2Reader;
+  readonly #packed = new S2Reader((block) => {
+    this.#unpacked += block.length;
+    this.#entries.push(block);
+  });
   #unpacked = 0;
   #isReadable = true;
-
-  constructor(checksums?: Checksums) {
-    this.#packed = new S2Reader((block) => {
-      this.#unpacked += block.length;
-      this.#entries.push(block);
-    }, checksums?.crc32c);
-  }
 
   /** Returns `false` if there is no point in continuing. */
   push(bytes: Uint8Array): boolean {

@@ -1,4 +1,4 @@
-import { crc32c } from './crc32c.ts';
+import crc32c from 'crc-32/crc32c.js';
 import { littleEndian, unpackBlock, unpackedLength } from './s2-block.ts';
 
 /** Encoders never write larger blocks. */
@@ -24,10 +24,7 @@ export class S2Reader {
   #damaged = false;
   #block = new Uint8Array(64 * 1024);
 
-  constructor(
-    private readonly receive: (block: Uint8Array) => void,
-    private readonly checksum = crc32c,
-  ) {}
+  constructor(private readonly receive: (block: Uint8Array) => void) {}
 
   /** Returns `false` if the input is corrupt or not S2; later input is then ignored. */
   push(bytes: Uint8Array): boolean {
@@ -95,7 +92,7 @@ export class S2Reader {
 
   #checked(contents: Uint8Array, block: Uint8Array): boolean {
     if (contents.length < checksumSize || block.length > maxBlockBytes) return false;
-    const crc = this.checksum(block);
+    const crc = crc32c.buf(block);
     const masked = (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;
     if (littleEndian(contents, 0, checksumSize) !== masked) return false;
     this.receive(block);

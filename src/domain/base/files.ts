@@ -21,11 +21,8 @@ export interface DownloadLink {
 /** A download or backup that the page can save. */
 export type FinishedFile = Blob | DownloadLink;
 
-/** Faster implementations than a page has. */
-export interface Checksums {
-  readonly sha256: () => { update(bytes: Uint8Array): unknown; digest(): Uint8Array };
-  readonly crc32c: (bytes: Uint8Array) => number;
-}
+/** Starts a SHA-256 hash. The service has its platform's, whereas a browser's takes no file in parts. */
+export type Sha256 = () => { update(bytes: Uint8Array): unknown; digest(): Uint8Array };
 
 /** Why the service could not store a download. */
 export type SinkFault = 'diskFull' | 'diskFailed';

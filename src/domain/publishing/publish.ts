@@ -128,5 +128,5 @@ export function publicationHeaders(
 
 /** Expands a template's placeholders. `time` is in the machine-readable format used elsewhere in the interface. */
 export function fillTemplate(text: string, { n, time }: { readonly n: number; readonly time: string }): string {
-  return text.replaceAll('{{n}}', String(n)).replaceAll('{{time}}', () => time);
+  return text.includes('{{') ? text.replaceAll('{{n}}', String(n)).replaceAll('{{time}}', () => time) : text;
 }

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { createCommands } from '#commands/create-commands.ts';
 import type { DurationMs } from '#domain/base/time.ts';
@@ -10,7 +11,6 @@ import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import type { SessionHolder } from '#engine/session/session-holder.ts';
 import { systemClock } from '#engine/system-clock.ts';
 import { err, ok, type Result } from '#lib/result.ts';
-import { serviceChecksums } from '#service/checksums.ts';
 import { ClusterSession } from '#service/cluster-session.ts';
 import type { StartFailure } from '#service/failure.ts';
 import { AwaitedRanges } from '#service/files/awaited-ranges.ts';
@@ -97,7 +97,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     streaming: streaming.map(({ signIn }) => signIn),
     history,
     stateFault: state.fault,
-    checksums: await serviceChecksums(),
+    sha256: () => createHash('sha256'),
     contentBudget: new ContentLedger(deps.contentTotal, terminal),
     // The default is a tenth of the memory that the model of 10,000 streams takes.
     maxRecordingBytes: 1024 * 1024,

@@ -132,7 +132,7 @@ export class ActionsModule implements EngineModule {
           clock,
           signal,
         ),
-      checksums: engine.checksums,
+      sha256: engine.sha256,
       contents: engine.contentBudget && {
         budget: engine.contentBudget,
         // No poll would notice that its server is frozen.
