@@ -70,7 +70,7 @@ test('a tenant is not told to repair a server', { tag: '@verify' }, async ({ pag
   await expect(frame.getByTestId('server-row')).toHaveCount(5);
   await world.cluster.kill('n3');
   try {
-    const finding = frame.getByTestId('finding').filter({ hasText: 'A server is not responding: n3' });
+    const finding = frame.getByTestId('finding').filter({ hasText: 'n3 is not responding' });
     await expect(finding).toContainText('Only whoever runs the cluster can repair this.');
     await finding.getByRole('link').first().click();
     await expect(frame.getByTestId('incident-guide')).toContainText('Tell them if it lasts');

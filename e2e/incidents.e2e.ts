@@ -21,7 +21,10 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await openHealthy(page, world);
   // The only replica of RETURNS is there.
   await world.cluster.kill('n3');
-  await expect(problems(page)).toHaveText([/A server is not responding: n3.*unavailable.*under-replicated/], settled);
+  await expect(problems(page)).toHaveText([/^n3 is not responding/], settled);
+  const consequences = page.getByTestId('consequence');
+  await expect(consequences).toContainText([/ (is|are) unavailable/, /streams are under-replicated/], settled);
+  await expect(page.locator('[data-tile="servers"]')).toContainText('4 of 5 responding');
   await expect(badge(page)).toBeVisible();
 
   await problems(page).getByRole('link').click();

@@ -160,7 +160,8 @@ test('on a laptop, the guide shows what to do without scrolling', { tag: '@verif
   await page.setViewportSize(laptop);
   await openHealthy(page, await start(cluster));
   nodeOf(cluster, realisticServers[2]!).up = false;
-  await page.getByTestId('finding').filter({ hasText: 'under-replicated' }).getByRole('link').first().click(settled);
+  await page.locator('[data-testid="consequence"][data-code="streamReduced"]').first().waitFor(settled);
+  await page.getByTestId('finding').getByRole('link').first().click();
   const guide = page.getByTestId('incident-guide');
   await expect(guide.getByRole('heading', { name: 'Do now' })).toBeInViewport({ ratio: 1 });
   await expect(guide.locator('ol > li').first()).toBeInViewport({ ratio: 1 });

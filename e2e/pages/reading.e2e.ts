@@ -13,6 +13,6 @@ test('no empty state is shown before the data has loaded', async ({ page, start 
     new MutationObserver(look).observe(document, { childList: true, characterData: true, subtree: true });
   }, empty);
   await openHealthy(page, await start(demoCluster()), 'overview');
-  await expect(page.locator('[data-tile="servers"]')).toContainText('5/5 responding');
+  await expect(page.locator('[data-tile="servers"]')).toContainText('5 of 5 responding');
   expect(await page.evaluate(() => (window as unknown as { readonly said: readonly string[] }).said)).toEqual([]);
 });

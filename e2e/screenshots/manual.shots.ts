@@ -44,7 +44,7 @@ test('the calm shop, and the loss of a server', async ({ page }) => {
   const panel = await openPanel(page, 'Servers');
   await panel.getByRole('button', { name: 'Kill n3' }).click();
   await page.keyboard.press('Escape');
-  const incident = page.getByTestId('finding').filter({ hasText: 'under-replicated' }).first();
+  const incident = page.getByTestId('finding').filter({ hasText: 'n3 is not responding' });
   await expect(serverRow(page, 'n3')).toContainText(/\([3-5]\d s\)/, patient);
   await save(page, 'outage');
   await incident.getByRole('link').first().click();

@@ -68,7 +68,8 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
     await expect(page.getByTestId('stream-row')).toHaveCount(2);
     await world.cluster.kill((await page.getByTestId('stream-row').first().getAttribute('data-leader'))!);
     await goTo(page, 'overview');
-    await page.getByTestId('finding').filter({ hasText: 'under-replicated' }).getByRole('link').first().click(settled);
+    await page.locator('[data-testid="consequence"][data-code="streamReduced"]').first().waitFor(settled);
+    await page.getByTestId('finding').getByRole('link').first().click();
     await expect(page.getByTestId('incident-guide')).toBeVisible();
     await save('down-guide');
     await saveAll('down', 'incident');

@@ -172,7 +172,7 @@ async function loseCoreServer(wall: WallWatch, cluster: Cluster, restart: () => 
   const accept = async () => {
     await console
       .getByTestId('finding')
-      .filter({ hasText: /(stopped|not responding): core/ })
+      .filter({ hasText: /^core\S* is (stopped|not responding)/ })
       .getByRole('link')
       .click();
     await chooseTriage(console, 'Accept…');

@@ -117,9 +117,7 @@ describe('the console during a failure', () => {
       json: advisory('server_out_of_space', { server: 'n3', server_id: n3.id, stream: 'AUDIT', cluster: 'C1' }),
     });
     await until(() =>
-      expect(marked('finding', '[data-code="outOfStorage"]').textContent).toContain(
-        'A server is out of disk space: n3',
-      ),
+      expect(marked('finding', '[data-code="outOfStorage"]').textContent).toContain('n3 is out of disk space'),
     );
     await goTo('activity');
     // The simulated cluster sends no audit advisories. Conclave finds that out once it listens to the accounts.

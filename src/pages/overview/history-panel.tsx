@@ -6,7 +6,7 @@ import { TrendChart, type TrendChartProps } from '#widgets/trends/trend-chart.ts
 export function HistoryPanel(chart: TrendChartProps) {
   const { t } = useTranslation();
   return (
-    <section aria-label={t('trends:title')} className="@container rounded-panel border border-line bg-panel">
+    <section aria-label={t('trends:title')} className="@container bleed border-t border-line">
       <h2 className="sr-only">{t('trends:title')}</h2>
       <TrendChart {...chart} />
       <LatestIncident {...chart} />

@@ -1,7 +1,6 @@
 import { Fragment, useState } from 'react';
 import * as v from 'valibot';
 import type { ClusterRow } from '#contract/features/cluster.ts';
-import { isDegraded } from '#domain/cluster/diagnosis/incident.ts';
 import { useIncidents } from '#state/cluster/use-incidents.ts';
 import { useCluster, useServers } from '#state/cluster/use-rows.ts';
 import { useTrendCharts } from '#state/cluster/use-trend-charts.ts';
@@ -23,7 +22,7 @@ import { ServersPanel } from './servers-panel.tsx';
 import { Tiles } from './tiles.tsx';
 import { WebhookLine, WebhookWarning } from './webhook-state.tsx';
 
-/** One word, then four figures or what is wrong, then the servers, then time. */
+/** One word, then four figures, then what is wrong, then the servers, then time. */
 export function OverviewPage() {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -37,11 +36,11 @@ export function OverviewPage() {
   return <Overview cluster={cluster} />;
 }
 
-const search = v.object({ incident: v.fallback(v.string(), '') });
+const search = v.object({ incident: v.fallback(v.string(), ''), finding: v.fallback(v.string(), '') });
 
 function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
-  const [{ incident: selected }] = usePageSearch(search);
+  const [selected] = usePageSearch(search);
   const incidents = useIncidents().rows;
   const isCurrent = useIsCurrent();
   const { tenant, accounts } = cluster;
@@ -68,7 +67,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
     >
       {typeof range !== 'string' && range.to < cluster.now && <Notice tone="unknown" title={t('overview:pastRange')} />}
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
-      {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
+      <Tiles cluster={cluster} servers={servers.rows} trend={trend} />
       <ProblemList {...listed} problems={cluster.problems} />
       {hasWebhook && <WebhookWarning />}
       <ServersPanel cluster={cluster} servers={servers} range={range} />

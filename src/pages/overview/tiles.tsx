@@ -1,3 +1,4 @@
+import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { ClusterRow } from '#contract/features/cluster.ts';
 import { add, type Count } from '#domain/base/count.ts';
@@ -26,29 +27,31 @@ interface TilesProps {
   readonly trend: Trend | null;
 }
 
-/** The four figures of a cluster without problems, each with its history. */
+/** The four figures of a cluster, each with its history. */
 export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const { cpu, messages, rate, storage } = trend?.lines ?? {};
   const isLive = link === 'live';
-  const outOf = (part: number | null, whole: number) => `${formatCount(isLive ? part : null)}/${formatCount(whole)}`;
   const responding = servers.filter(({ presence }) => presence.kind === 'answering').length;
   const available = summary.streams - unavailableStreams(summary) - summary.unknown - summary.electing;
+  const up = isLive && servers.length > 0 ? responding : null;
+  const isCounted = summary.reading === null;
   const now = formatRateParts(rate?.latest ?? null);
   const peak = Math.max(highest(rate?.values ?? []), rate?.latest ?? 0);
   const disk = diskOf(servers);
   const used = formatBytesParts(isLive ? (storage?.latest ?? disk.used) : null);
   const forecast = trend?.forecast ?? null;
   return (
-    <div className="grid grid-cols-2 overflow-hidden rounded-panel border border-line bg-panel @3xl:grid-cols-4">
+    <div className="grid grid-cols-2 gap-x-6 gap-y-3 border-t border-line pt-3 @xl:grid-cols-4">
       <Tile
         id="servers"
         href={paths.servers(key)}
         label={t('servers:title')}
         note={cpu?.latest == null ? null : t('overview:tile.cpu', { percent: Math.round(cpu.latest) })}
-        value={outOf(servers.length === 0 ? null : responding, summary.servers)}
-        unit={t('overview:tile.responding')}
+        value={formatCount(up)}
+        isShort={up !== null && up < summary.servers}
+        unit={t('overview:tile.responding', { whole: summary.servers })}
         line={cpu}
       />
       <Tile
@@ -63,8 +66,9 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
                 messages: joinValueAndUnit(formatCountParts(messages.latest)),
               })
         }
-        value={summary.reading === null ? outOf(available, summary.streams) : unknownText}
-        unit={t('overview:tile.available')}
+        value={formatCount(isLive && isCounted ? available : null)}
+        isShort={isLive && isCounted && unavailableStreams(summary) > 0}
+        unit={t('overview:tile.available', { whole: isCounted ? summary.streams : unknownText })}
         line={messages}
       />
       <Tile
@@ -109,24 +113,21 @@ interface TileProps {
   /** Small, at the upper right. */
   readonly note: ReactNode;
   readonly value: string;
+  /** Some are missing. */
+  readonly isShort?: boolean;
   readonly unit: string;
   readonly line: TrendLine | undefined;
 }
 
-function Tile({ id, href, label, note, value, unit, line }: TileProps) {
+function Tile({ id, href, label, note, value, isShort = false, unit, line }: TileProps) {
   return (
-    <a
-      href={href}
-      data-testid="tile"
-      data-tile={id}
-      className="-mt-px -ml-px flex min-w-0 flex-col border-t border-l border-line hover:bg-raised focus-visible:focus-ring-inset"
-    >
-      <span className="flex flex-wrap items-baseline justify-between gap-x-2 px-3 pt-2.5">
-        <span className="type-label text-text-3">{label}</span>
-        <span className="type-small text-text-2">{note}</span>
+    <a href={href} data-testid="tile" data-tile={id} className="group flex min-w-0 flex-col">
+      <span className="flex flex-wrap items-baseline justify-between gap-x-2">
+        <span className="type-label text-text-2 group-hover:underline">{label}</span>
+        <span className="type-small text-text-3">{note}</span>
       </span>
-      <span className="px-3 pb-1 text-text-2">
-        <span className="type-figure mr-0.5 text-text">{value}</span> {unit}
+      <span className="pb-1 text-text-2">
+        <span className={clsx('type-figure mr-0.5', isShort ? 'text-crit-ink' : 'text-text')}>{value}</span> {unit}
       </span>
       <Sparkline values={line?.values ?? []} className="mt-auto h-[clamp(1.75rem,3.6*var(--vh),4rem)]" />
     </a>

@@ -65,6 +65,14 @@ export function findingHeadline(t: Translate, finding: Described): FindingHeadli
   return { problem: asSentence(problem), name, text: withLabel(asSentence(problem), literal(name)) };
 }
 
+/** What a title says after the name: "is stalled". One that does not begin with its subject is given whole. */
+export function findingPredicate(t: Translate, finding: Described): string {
+  const gap = '\uE000';
+  const title = textOf(t, finding, 'title', gap);
+  const start = [gap, t('incidents:theMetaGroup')].find((subject) => title.startsWith(subject));
+  return start === undefined ? findingHeadline(t, finding).problem : title.slice(start.length).trim();
+}
+
 export function intentTitle(t: Translate, { code, name }: Pick<FindingIntent, 'code' | 'name'>): string {
   return t(messageOf({ code, values: {} }, 'title'), { subject: fullName(name), count: 1 });
 }
@@ -150,7 +158,7 @@ export function subjectText(t: Translate, { subjects: [{ kind, name }], count }:
   return count === 1 ? fullName(name) : t(`incidents:several.${kind}`, { count });
 }
 
-function formatValue(value: FindingValue): string | number {
+export function formatValue(value: FindingValue): string | number {
   if (typeof value === 'number') return value;
   if (typeof value === 'string') return fullName(value);
   if ('bytes' in value) return formatBytes(Math.round(value.bytes));

@@ -1,8 +1,9 @@
 import type { Finding, Severity } from '#domain/cluster/diagnosis/finding.ts';
 import { leadFinding, type Incident, type Triage } from '#domain/cluster/diagnosis/incident.ts';
-import { describeFinding, findingHeadline } from '#text/findings/finding-text.ts';
+import { describeFinding, findingHeadline, subjectText } from '#text/findings/finding-text.ts';
 import { literal } from '#text/literal.ts';
-import { formatMoment, joinFacts } from '#text/locale.ts';
+import { formatList, formatMoment, joinFacts } from '#text/locale.ts';
+import { fullName } from '#text/name-label.ts';
 import type { Tone } from '#ui/tone.ts';
 import type { Translate } from '#ui/translate.ts';
 
@@ -22,20 +23,30 @@ export function withPhase(t: Translate, { phase }: Incident, title: string): str
   return phase === 'open' ? title : t(`incidents:titled.${phase}`, { title });
 }
 
-const maxNamedConsequences = 3;
-
-/** An incident in two lines: what it is, and what follows from it or else the evidence. */
+/** What an incident is, and the first thing to do. */
 export function summariseIncident(t: Translate, incident: Incident) {
   const lead = leadFinding(incident);
-  const { evidence, steps } = describeFinding(t, lead);
-  const open = incident.findings.filter((one) => one !== lead && one.phase === 'open');
-  const named = open.slice(0, maxNamedConsequences).map((one) => findingHeadline(t, one).text);
-  const more = open.length > named.length ? t('incidents:more', { count: open.length - named.length }) : '';
   return {
     title: withPhase(t, incident, findingHeadline(t, lead).text),
-    detail: named.length > 0 ? joinFacts([...named, more]) : evidence,
-    firstStep: steps[0] ?? '',
+    firstStep: describeFinding(t, lead).steps[0] ?? '',
   };
+}
+
+/** The one step that ends an outage: only where a single vote is missing, which any of the absent servers would give. */
+export function wayOut(t: Translate, { findings }: Incident): string | null {
+  for (const finding of findings) {
+    const { code, phase, count, values } = finding;
+    const { have, need, servers } = values;
+    if (phase !== 'open' || (code !== 'metaNoQuorum' && code !== 'streamNoQuorum')) continue;
+    if (typeof have !== 'number' || need !== have + 1 || !Array.isArray(servers) || servers.length === 0) continue;
+    // The figures are the first stream's. With more servers away, another may lack two votes.
+    if (count > 1 && servers.length > 2) continue;
+    const any = formatList(servers.map(fullName), 'or');
+    return code === 'metaNoQuorum'
+      ? t('incidents:metaGroupWayOut', { servers: any })
+      : t('incidents:wayOut', { servers: any, subject: subjectText(t, finding) });
+  }
+  return null;
 }
 
 export function triageText(t: Translate, triage: Triage): string {

@@ -56,7 +56,7 @@ export async function showClusters(page: Page, witness: Witness, texts: readonly
     await witness.reads(text, 'labelInTitle', () => page.title(), labelOf(text));
 
     await expect(finding).toBeVisible({ timeout: 90_000 });
-    await witness.reads(text, 'findingTitle', textsOf(finding), `from its cluster: ${text}`);
+    await witness.reads(text, 'findingTitle', textsOf(finding), `${text} is configured differently`);
     await witness.reads(text, 'featureFlag', textsOf(finding), `feature_flags.${text} is true`);
     await finding.getByRole('link').click();
     await chooseTriage(guide, 'Mute…');

@@ -7,6 +7,7 @@ import { describeFinding, guideSteps } from '#text/findings/finding-text.ts';
 import { joinSentences } from '#text/locale.ts';
 import { useTranslation } from '#ui/translate.ts';
 import { describeCause } from '#widgets/findings/cause-text.ts';
+import { wayOut } from '#widgets/findings/incident-text.ts';
 import { FailoverOffer } from './failover-offer.tsx';
 import { ImpactList } from './impact-list.tsx';
 import { LossList } from './loss-list.tsx';
@@ -33,6 +34,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
   const isProviders = useIsProviders(incident);
   // What must not be done for a critical consequence matters as much as for the cause.
   const warned = [shown, ...others.filter(({ phase, severity }) => phase === 'open' && severity === 'P1')];
+  const way = isLive && !consequence ? wayOut(t, incident) : null;
   return (
     <>
       {isOpen && isProviders && (
@@ -42,6 +44,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
       )}
       {isOpen && !isProviders && (
         <>
+          {way !== null && <p className="type-lead">{way}</p>}
           {isLive && HoldUp !== undefined && subject.kind === 'consumer' && <HoldUp consumer={subject.consumer} />}
           <StepList steps={guideSteps(t, shown)} />
           {isLive && HandoverButton !== undefined && <FailoverOffer incident={incident} />}

@@ -60,10 +60,7 @@ function Rows({ concern, selected, hosts }: IncidentBannerProps & { readonly hos
     .toSorted((a, b) => compareSeverity(a.finding.severity, b.finding.severity) || a.incident.since - b.incident.since);
   if (rows.length === 0) return null;
   return (
-    <section
-      aria-label={t('incidents:problems')}
-      className="shrink-0 divide-y divide-line rounded-panel border border-line bg-panel"
-    >
+    <section aria-label={t('incidents:problems')} className="shrink-0 divide-y divide-line rounded-panel bg-raised">
       {rows.slice(0, maxRows).map((row) => (
         <Row key={row.incident.id} {...row} isSelected={row.incident.id === selected} />
       ))}

@@ -1,29 +1,28 @@
 import * as v from 'valibot';
 import { isIntended, isSetAside, type ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
 import { searchChoice, usePageSearch } from '#state/use-page-search.ts';
+import { Panel } from '#ui/panel.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { IncidentRows, type IncidentRowsProps } from './incident-rows.tsx';
 import { IntentList } from './intent-list.tsx';
 
-const frame = '@container rounded-panel border border-line bg-panel';
+const frame = '@container bleed';
 
-/** What is wrong, one row for each cause. */
+/** What is wrong, one line for each cause and for what follows from it. */
 export function ProblemList({ problems, ...props }: IncidentRowsProps & { readonly problems: ProblemCount | null }) {
   const { t } = useTranslation();
   const incidents = props.incidents.filter((one) => one.severity !== 'advice' && !isSetAside(one));
   if (incidents.length === 0) return null;
   const unlisted = problems?.unlisted ?? 0;
   return (
-    <section aria-label={t('incidents:problems')} className={frame}>
+    <Panel title={t('incidents:problems')} padding="none">
       <IncidentRows
         {...props}
         incidents={incidents}
-        className="@2xl:max-h-[max(14.5rem,26*var(--vh))] @2xl:overflow-y-auto"
+        className="relative @xl:max-h-[max(9rem,100*var(--vh)-35rem)] @xl:overflow-y-auto"
       />
-      {unlisted > 0 && (
-        <p className="border-t border-line px-3 py-1.5 text-text-2">{t('incidents:unlisted', { count: unlisted })}</p>
-      )}
-    </section>
+      {unlisted > 0 && <p className="px-3 py-1.5 text-text-2">{t('incidents:unlisted', { count: unlisted })}</p>}
+    </Panel>
   );
 }
 
@@ -64,8 +63,8 @@ function Folded({ title, isWanted = false, ...props }: FoldedProps) {
   if (props.incidents.length === 0) return null;
   return (
     <details className={frame} open={isWanted} ref={isWanted ? reveal : undefined}>
-      <summary className="type-section cursor-pointer px-3 py-2">{title}</summary>
-      <IncidentRows {...props} className="border-t border-line" />
+      <summary className="type-section cursor-pointer px-3 py-1">{title}</summary>
+      <IncidentRows {...props} />
     </details>
   );
 }

@@ -16,7 +16,7 @@ export function IntentList({ className }: { readonly className: string }) {
   if (rows.length === 0) return null;
   return (
     <details className={className} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary className="type-section cursor-pointer px-3 py-2">
+      <summary className="type-section cursor-pointer px-3 py-1">
         {t('incidents:intended.list', { count: rows.length })}
       </summary>
       <p className="px-3 pb-2 text-text-2">

@@ -12,7 +12,7 @@ export function Section({ title, aside, children }: SectionProps) {
   return (
     <section className="flex flex-col gap-2">
       <div className="flex items-center justify-between gap-2">
-        <h3 className="type-label text-text-3">{title}</h3>
+        <h3 className="type-section">{title}</h3>
         {aside}
       </div>
       {children}

@@ -23,7 +23,9 @@ const maxFullCards = 12;
 /** Three rows of a card. */
 const maxSquares = 40;
 /** The least width of a card, in rem. */
-const cardWidth = { full: 10, compact: 9.75 } as const;
+const cardWidth = { few: 7.5, full: 10, compact: 9.75 } as const;
+/** This many stay in one row beside a guide. */
+const few = 5;
 /** A zone of compact cards asks for another column after this many. */
 const maxCompactRows = 9;
 
@@ -35,7 +37,7 @@ export function ClusterPicture({ servers, metas }: ClusterPictureProps) {
   const isCompact = servers.length > maxFullCards;
   const style = { isCompact, perSquare: replicasPerSquare(servers, maxSquares), hasMetas: metas.length > 0 };
   return (
-    <div data-testid="cluster-picture" className="flex flex-col gap-2 px-2 pt-1.5 pb-2">
+    <div data-testid="cluster-picture" className="flex flex-col gap-2 px-2">
       {groups.map(({ meta, zones }) => (
         <div key={meta === null ? 'apart' : `meta ${meta.domain}`} className="flex flex-col gap-1">
           {meta !== null && <MetaLine meta={meta} />}
@@ -48,6 +50,7 @@ export function ClusterPicture({ servers, metas }: ClusterPictureProps) {
                 names={zoneNames(t, zone, zones)}
                 hasLine={meta !== null && !isCompact}
                 lags={lags}
+                areFew={servers.length <= few}
                 style={meta === null && style.hasMetas ? { ...style, isCompact: true } : style}
               />
             ))}
@@ -67,12 +70,13 @@ interface ZoneProps {
   readonly zone: PlacedZone;
   readonly names: readonly string[];
   readonly hasLine: boolean;
+  readonly areFew: boolean;
   readonly lags: ReadonlyMap<string, ServerLag>;
   readonly style: CardStyle;
 }
 
-function Zone({ zone: { servers }, names, hasLine, lags, style }: ZoneProps) {
-  const width = style.isCompact ? cardWidth.compact : cardWidth.full;
+function Zone({ zone: { servers }, names, hasLine, areFew, lags, style }: ZoneProps) {
+  const width = style.isCompact ? cardWidth.compact : cardWidth[areFew ? 'few' : 'full'];
   const columns = style.isCompact ? Math.ceil(servers.length / maxCompactRows) : servers.length;
   const fill = style.isCompact ? 'auto-fill' : 'auto-fit';
   const Card = style.isCompact ? CompactServerCard : ServerCard;
@@ -100,7 +104,7 @@ function Zone({ zone: { servers }, names, hasLine, lags, style }: ZoneProps) {
         ))}
       </ul>
       {names.length > 0 && (
-        <p className="type-mono mx-1 mt-1 flex flex-wrap justify-center gap-x-3 rounded-b-panel border-x border-b border-line px-1 pb-0.5 text-text-3">
+        <p className="type-small mx-1 mt-1 flex flex-wrap justify-center gap-x-3 rounded-b-panel border-x border-b border-line px-1 pb-0.5 text-text-3">
           {names.map((name) => (
             <Name key={name} text={name} />
           ))}
@@ -113,7 +117,7 @@ function Zone({ zone: { servers }, names, hasLine, lags, style }: ZoneProps) {
 /** A piece of the meta group's line, and the server's connection to it. A server that is no peer has none. */
 function Stem({ peer }: { readonly peer: MetaPeer | null }) {
   return (
-    <span aria-hidden className="flex h-3.5 justify-center border-t-2 border-line-strong">
+    <span aria-hidden className="flex h-3.5 justify-center border-t border-line-strong">
       {peer !== null && <span className={clsx('h-full', stemOf(peer))} />}
     </span>
   );
@@ -121,6 +125,6 @@ function Stem({ peer }: { readonly peer: MetaPeer | null }) {
 
 function stemOf({ presence, role, log }: MetaPeer): string {
   if (!isResponding(presence)) return 'border-l-2 border-dotted border-unknown';
-  if (role === 'leader') return 'border-l-4 border-text-2';
-  return log.kind === 'behind' ? 'border-l-2 border-busy' : 'border-l-2 border-line-strong';
+  if (role === 'leader') return 'border-l-2 border-text-2';
+  return log.kind === 'behind' ? 'border-l-2 border-busy' : 'border-l border-line-strong';
 }

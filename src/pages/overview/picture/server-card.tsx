@@ -35,13 +35,13 @@ interface ServerCardProps {
   readonly style: CardStyle;
 }
 
-const card = 'min-w-0 flex-1 rounded-panel border';
+const card = 'min-w-0 flex-1 rounded-panel border bg-panel';
 const link = 'flex min-h-6 items-center hover:underline';
 const inkOf = ({ tone }: PictureLine) => (tone === null ? 'text-text-2' : toneText[tone]);
 
 function frameOf({ presence, metaRole }: ServerModel): string {
   if (isNotResponding(presence)) return 'hatched border-dashed border-warn';
-  return metaRole === 'leader' ? 'border-text-2' : 'border-line-strong';
+  return metaRole === 'leader' ? 'border-line-strong' : 'border-line';
 }
 
 /** One server: its state, its role in the meta group, what it holds, and its worst lag. */
@@ -60,7 +60,7 @@ export function ServerCard({ placed, lag, style }: ServerCardProps) {
     <div
       data-testid="server-row"
       {...serverAttributes(server)}
-      className={clsx(card, 'flex flex-col px-2.5 py-1', frameOf(server))}
+      className={clsx(card, 'flex flex-col px-2.5 py-1 text-balance', frameOf(server))}
     >
       <div className="flex min-h-7 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />

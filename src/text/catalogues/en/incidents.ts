@@ -1,12 +1,23 @@
 /** Incidents, their banners and their guide. */
 export default {
-  problems: 'Problems',
+  problems: 'Incidents',
   advice: 'Advice ({{count}})',
   setAside: 'Muted or accepted ({{count}})',
   more: '{{count}} more',
   unlisted_one: '{{count}} more finding of the same kinds is not listed. See Streams and Consumers.',
   unlisted_other: '{{count}} more findings of the same kinds are not listed. See Streams and Consumers.',
   metaGroup: 'Meta group',
+  theMetaGroup: 'The meta group',
+  figure: {
+    up: '{{have}} of {{of}} up',
+    lost: '{{amount}} lost',
+    failed: '{{amount}} failed',
+    left: '{{amount}} left',
+    used: '{{used}} of {{limit}}',
+    unprocessed: '{{amount}} unprocessed',
+  },
+  wayOut: 'Bring back {{servers}} to restore the quorum of {{subject}}.',
+  metaGroupWayOut: 'Bring back {{servers}} to restore the meta group’s quorum.',
   severity: { P1: 'Critical', P2: 'Warning', P3: 'Early warning', advice: 'Advice' },
   phase: { recovering: 'Recovering', resolved: 'Resolved' },
   titled: { recovering: 'Recovering: {{title}}', resolved: 'Resolved: {{title}}', cleared: 'Cleared: {{title}}' },
@@ -15,7 +26,7 @@ export default {
   lastSeen: 'last seen {{age}} ago',
   gone: {
     title: 'This incident is not listed',
-    body: 'It was resolved more than five minutes ago, or Conclave has just connected and has not found it yet. Past outages are listed under Activity.',
+    body: 'It was resolved, or has not been found yet. Activity lists past incidents.',
   },
   openGuide: 'Open guide',
   partOf: 'Part of the incident: {{title}}',
@@ -50,11 +61,11 @@ export default {
     },
     unknown: {
       verdict: 'It may be down, frozen or cut off',
-      doubt: 'Conclave has not seen what became of its routes when it stopped responding, so it cannot tell which.',
+      doubt: 'Conclave did not see what became of its routes.',
     },
   },
   repaired: {
-    waiting: 'Repair carried out at {{time}}. Waiting for newer data to see whether it helped.',
+    waiting: 'Repaired at {{time}}. Waiting to see whether it helped.',
     helped: 'The repair at {{time}} helped. No longer found: {{title}}',
     helpedSome: 'The repair at {{time}} helped in part: fewer are affected than before. Continue with the others.',
     didNotHelp: 'The repair at {{time}} has not helped so far. Newer data still shows: {{title}}',
@@ -100,7 +111,7 @@ export default {
   acknowledge: 'Acknowledge',
   cancel: 'Cancel',
   reason: 'Reason',
-  reasonMissing: 'Give a reason, so that others know why.',
+  reasonMissing: 'Give a reason.',
   muted: {
     open: 'Mute…',
     title: 'Mute this incident',
@@ -175,8 +186,7 @@ export default {
     mark: 'This is intended',
     withdraw: 'No longer intended',
     list: 'Intended ({{count}})',
-    effect:
-      'A finding that is marked as intended is not counted or reported when it returns, unless it is more severe.',
+    effect: 'These are not counted or reported, unless they become more severe.',
   },
   holdUp: {
     blocked: 'Blocked at message {{sequence}} on {{subject}}',

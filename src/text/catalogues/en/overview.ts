@@ -12,8 +12,8 @@ export default {
     unknown: 'Unknown',
   },
   tile: {
-    responding: 'responding',
-    available: 'available',
+    responding: 'of {{whole}} responding',
+    available: 'of {{whole}} available',
     cpu: 'CPU {{percent}}%',
     stored_one: '{{messages}} message',
     stored_other: '{{messages}} messages',

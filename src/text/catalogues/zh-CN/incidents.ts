@@ -1,10 +1,21 @@
 export default {
-  problems: '问题',
+  problems: '故障',
   advice: '建议（{{count}}）',
   setAside: '已静默或已接受（{{count}}）',
   more: '另有 {{count}} 项',
   unlisted_other: '另有 {{count}} 个同类问题未列出。请查看“流”和“消费者”。',
   metaGroup: '元数据组',
+  theMetaGroup: '元数据组',
+  figure: {
+    up: '{{of}} 个中 {{have}} 个在线',
+    lost: '丢失 {{amount}} 条',
+    failed: '失败 {{amount}} 条',
+    left: '剩余 {{amount}}',
+    used: '{{used}}，共 {{limit}}',
+    unprocessed: '{{amount}} 条未处理',
+  },
+  wayOut: '恢复 {{servers}}，即可让 {{subject}} 重获法定人数。',
+  metaGroupWayOut: '恢复 {{servers}}，即可让元数据组重获法定人数。',
   severity: { P1: '严重', P2: '警告', P3: '预警', advice: '建议' },
   phase: { recovering: '恢复中', resolved: '已解决' },
   titled: { recovering: '恢复中：{{title}}', resolved: '已解决：{{title}}', cleared: '已解除：{{title}}' },
@@ -13,7 +24,7 @@ export default {
   lastSeen: '最后一次发现于 {{age}}前',
   gone: {
     title: '此故障不在列表中',
-    body: '它已在五分钟前解决，或 Conclave 刚刚连接、尚未发现它。过去的服务中断列在“活动”中。',
+    body: '它已解决，或尚未被发现。过去的故障列在“活动”中。',
   },
   openGuide: '打开指南',
   partOf: '所属故障：{{title}}',
@@ -45,7 +56,7 @@ export default {
     },
     unknown: {
       verdict: '它可能已停止、冻结或被隔离',
-      doubt: 'Conclave 没有看到它停止响应时路由的变化，因此无法区分。',
+      doubt: 'Conclave 没有看到其路由的变化。',
     },
   },
   repaired: {
@@ -88,7 +99,7 @@ export default {
   acknowledge: '认领',
   cancel: '取消',
   reason: '理由',
-  reasonMissing: '请填写理由，以便他人了解原因。',
+  reasonMissing: '请填写理由。',
   muted: {
     open: '静默…',
     title: '静默此故障',

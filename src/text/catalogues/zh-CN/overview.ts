@@ -10,8 +10,8 @@ export default {
     unknown: '未知',
   },
   tile: {
-    responding: '有响应',
-    available: '可用',
+    responding: '台有响应，共 {{whole}} 台',
+    available: '个可用，共 {{whole}} 个',
     cpu: 'CPU {{percent}}%',
     stored_other: '{{messages}} 条消息',
     peak: '峰值 {{rate}}/s',
