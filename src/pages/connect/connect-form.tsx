@@ -2,7 +2,7 @@ import { useState, type SubmitEvent } from 'react';
 import type { ConnectRequest, InstallationSettings } from '#contract/features/sign-in.ts';
 import { useStatus } from '#state/engine/use-engine-state.ts';
 import { useConnect } from '#state/sign-in/use-connect.ts';
-import { rememberedUrls, rememberUrls } from '#state/stored/remembered-urls.ts';
+import { lastUrls, rememberUrls } from '#state/stored/remembered-urls.ts';
 import { Button } from '#ui/button.tsx';
 import { Select, TextArea, TextField } from '#ui/field.tsx';
 import { Notice } from '#ui/notice.tsx';
@@ -30,7 +30,7 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
   const status = useStatus();
-  const [urlText, setUrlText] = useState(() => (servers[0]?.urls ?? rememberedUrls().slice(0, 1)).join('\n'));
+  const [urlText, setUrlText] = useState(() => (servers[0]?.urls ?? lastUrls()).join('\n'));
   const [tried, setTried] = useState<string>();
   const [touched, setTouched] = useState(false);
   const [login, setLogin] = useState(emptyCredentialFields);
@@ -63,18 +63,6 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
 
   return (
     <form noValidate onSubmit={(event) => void submit(event)} className="flex flex-col gap-4">
-      {problem !== null && (
-        <ProblemNotice
-          problem={problem}
-          page={{
-            origin: location.origin,
-            secure,
-            inboxPrefix: inboxPrefix.trim() === '' ? null : inboxPrefix.trim(),
-            url: tried ?? check.urls[0] ?? '',
-            signed: credentials?.kind === 'creds' || credentials?.kind === 'jwt',
-          }}
-        />
-      )}
       <KnownUrls
         servers={servers}
         onUse={(urls) => {
@@ -86,7 +74,7 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
         hint={check.plain ? t('connect:url.plain') : t('connect:urlsHint')}
         error={fault === null ? undefined : t(`connect:url.${fault.kind}`, { url: fault.url })}
         mono
-        rows={2}
+        rows={Math.min(Math.max(urlText.split('\n').length, 2), 5)}
         inputMode="url"
         placeholder={t('connect:urlExample')}
         value={urlText}
@@ -148,6 +136,19 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
         </Button>
         <p className="type-small min-w-0 flex-1 text-text-3">{keeping?.note ?? t('connect:memory')}</p>
       </div>
+      {/* Below the button, so that nothing moves between two attempts. */}
+      {problem !== null && (
+        <ProblemNotice
+          problem={problem}
+          page={{
+            origin: location.origin,
+            secure,
+            inboxPrefix: inboxPrefix.trim() === '' ? null : inboxPrefix.trim(),
+            url: tried ?? check.urls[0] ?? '',
+            signed: credentials?.kind === 'creds' || credentials?.kind === 'jwt',
+          }}
+        />
+      )}
     </form>
   );
 }

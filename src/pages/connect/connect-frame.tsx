@@ -14,7 +14,7 @@ export interface ConnectFrameProps {
 export function ConnectFrame({ mark, settings, title, lead, children }: ConnectFrameProps) {
   return (
     <div className="min-h-dvh overflow-y-auto">
-      <main className="mx-auto flex max-w-2xl flex-col gap-6 px-4 py-8 sm:py-16">
+      <main className="mx-auto flex max-w-2xl flex-col gap-6 px-4 py-8">
         <header className="flex flex-col gap-1">
           <div className="flex items-center justify-between gap-3">
             {mark}

@@ -38,6 +38,11 @@ describe('the suggested configuration fix', () => {
     expect(problemConfig('permissionsMissing', signed)).toContain("--allow-sub '_INBOX_wall.>'");
   });
 
+  it('names the port that was tried', () => {
+    expect(problemConfig('unreachable', { ...page, url: 'ws://n1:5433' })).toContain('port: 5433\n');
+    expect(problemConfig('unreachable', { ...page, url: 'wss://n1' })).toContain('port: 443\n');
+  });
+
   it('grants no permission that can change the cluster', () => {
     const codes = Object.keys(problems) as ConnectProblemCode[];
     expect(codes.map((code) => problemConfig(code, page)).join('\n')).not.toMatch(/STEPDOWN|REMOVE|PURGE|\$JS\.API/u);

@@ -52,13 +52,14 @@ export function problemConfig(code: ConnectProblemCode, page: PageFacts): string
   }
 }
 
-function websocket({ origin, secure }: PageFacts): string {
+function websocket({ origin, secure, url }: PageFacts): string {
+  const port = URL.parse(url)?.port || (url.startsWith('ws:') && !secure ? '80' : '443');
   const tls = secure
     ? '  tls {\n    cert_file: /etc/nats/server.crt\n    key_file: /etc/nats/server.key\n  }'
     : '  no_tls: true  # only on loopback or behind a proxy that encrypts';
   return `# Needs a restart: a reload is not enough.
 websocket {
-  port: 8443
+  port: ${port}
 ${tls}
   compression: true
   allowed_origins: [${JSON.stringify(origin)}]

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withMemoryFallback, type PreferenceStorage } from '#lib/storage.ts';
-import { forgetUrl, rememberedUrls, rememberUrls } from './remembered-urls.ts';
+import { forgetUrl, lastUrls, rememberedUrls, rememberUrls } from './remembered-urls.ts';
 
 const blocked = () =>
   withMemoryFallback(() => {
@@ -27,4 +27,12 @@ describe('remembered URLs', () => {
   it.each(['', 'no json', '{"a":1}', '[1]'])('are empty when the storage contains %j', (text) => {
     expect(rememberedUrls(shelfWith(text))).toEqual([]);
   });
+});
+
+it('offers all URLs of the latest sign-in, and none of another cluster or that was forgotten', () => {
+  const shelf = shelfWith('["ws://old:1","ws://older:1"]');
+  expect(lastUrls(shelf)).toEqual(['ws://old:1']);
+  rememberUrls(['ws://n1:1', 'ws://n2:1', 'ws://n3:1'], shelf);
+  forgetUrl('ws://n2:1', shelf);
+  expect(lastUrls(shelf)).toEqual(['ws://n1:1', 'ws://n3:1']);
 });

@@ -30,6 +30,8 @@ describe('credentials', () => {
       ['wss://ada:p%40ss:word@n1:443', 'wss://n1:443', { kind: 'password', user: 'ada', password: 'p@ss:word' }],
       ['ws://n1\nws://ada:100%@n2', 'ws://n1\nws://n2', { kind: 'password', user: 'ada', password: '100%' }],
       ['ada:secret@n1:4222', 'n1:4222', { kind: 'password', user: 'ada', password: 'secret' }],
+      ['wss://ada:p@s/s,x@n1,wss://n2', 'wss://n1,wss://n2', { kind: 'password', user: 'ada', password: 'p@s/s,x' }],
+      ['ws://n1,ws://ada:a@b@n2', 'ws://n1,ws://n2', { kind: 'password', user: 'ada', password: 'a@b' }],
       ['nats://t0ken@n1', 'nats://n1', { kind: 'token', token: 't0ken' }],
     ] as const)
       expect(extractUrlCredentials(pasted)).toEqual({ addresses, login });

@@ -1,4 +1,4 @@
-import { urlSecret, type Credentials } from '#domain/session/access/credentials.ts';
+import { splitUserInfo, urlSecret, type Credentials } from '#domain/session/access/credentials.ts';
 import { readCredentials } from '#domain/session/access/read-credentials.ts';
 
 export type CredentialKind = Credentials['kind'];
@@ -42,9 +42,12 @@ export function extractUrlCredentials(addresses: string): {
   readonly login: Partial<CredentialFields>;
 } {
   let login: Partial<CredentialFields> = {};
-  const rest = addresses.replace(/(^|[\s,]|\/\/)([^\s,/@]+)@/gu, (_found, before: string, userInfo: string) => {
+  // A password may contain anything but white space, so a comma ends an address only before the next scheme.
+  const rest = addresses.replace(/[^\s,](?:(?!,\w+:\/\/)\S)*/gu, (address) => {
+    const { url, userInfo } = splitUserInfo(address);
+    if (userInfo === '') return address;
     login = urlSecret(userInfo);
-    return before;
+    return url;
   });
   return { addresses: rest, login };
 }

@@ -2,7 +2,7 @@
 export default {
   title: 'Connect to a cluster',
   linked: 'Connect to cluster {{cluster}}',
-  lead: 'Connects directly from your browser to a NATS WebSocket listener. Any user will do; a system user sees the most.',
+  lead: 'Your browser connects to a NATS WebSocket listener. A system user sees the most.',
   observerLead:
     'Sign this wall in as an observer: a user of a monitoring account, which cannot change anything. Enter its inbox prefix under Advanced.',
   urls: 'Servers',

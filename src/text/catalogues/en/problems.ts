@@ -21,9 +21,9 @@ export default {
     },
     unreachable: {
       title: 'Could not connect to {{url}}',
-      why: 'The browser does not report the reason. Common causes: no websocket block in the server configuration, a wrong port, a firewall, an untrusted certificate, or a server that does not allow this page’s origin.',
+      why: 'The browser does not say why.',
       why_service: 'The connection could not be opened, or it was closed.',
-      next: 'Check the host and port. For wss://, open the same address with https:// in a new tab to check the certificate. Allow this page in the server configuration:',
+      next: 'Check the host and port, and for wss:// the certificate, by opening the address with https://. The server needs this:',
       next_service: 'Check the server and the network between it and the service.',
     },
     wrongPassword: {

@@ -1,7 +1,7 @@
 export default {
   title: '连接到集群',
   linked: '连接到集群 {{cluster}}',
-  lead: '从浏览器直接连接到 NATS 的 WebSocket 监听端口。任何用户均可，系统用户能看到的内容最多。',
+  lead: '从浏览器直接连接到 NATS 的 WebSocket 监听端口。系统用户能看到的内容最多。',
   observerLead: '请以观察者身份登录此大屏：即监控账户中无法做任何更改的用户。请在“高级”中填写其收件箱前缀。',
   urls: '服务器',
   urlsHint: '每行一个 URL，使用第一个可连接的地址。',
