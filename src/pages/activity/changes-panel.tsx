@@ -118,7 +118,7 @@ function changeColumns(
       id: 'who',
       header: t('audit:who'),
       width: hasPeople ? 'minmax(9rem, 1.5fr)' : 'minmax(6rem, 1fr)',
-      priority: 3,
+      priority: 2,
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
       names: { user: ({ actor }) => [actor.person ?? '', actor.userName ?? actor.user ?? ''] },
       cell: ({ actor: { person, tenant, user, userName } }) => (

@@ -15,3 +15,11 @@ it('shows the gaps of the timeline in the history of one stream', () => {
   const selected = selectEvents(rows, v.parse(eventSearch, { account: 'APP', stream: 'S' }));
   expect(selected.map(({ kind }) => kind)).toEqual(['link', 'notRunning']);
 });
+
+it('counts the meta group’s elections as elections', () => {
+  const rows: ActivityRow[] = [
+    { ...facts, id: '1', kind: 'metaElection' },
+    { ...facts, id: '2', kind: 'restart' },
+  ];
+  expect(selectEvents(rows, v.parse(eventSearch, { kind: 'elections' }))).toEqual([rows[0]]);
+});

@@ -66,8 +66,11 @@ export function selectEvents(
   period?: Period,
 ): readonly ActivityRow[] {
   const query = queryOf(search, period ?? null);
+  // Those of the meta group are kept with the servers' events, where many elections of streams cannot displace them.
+  const isOfKind = (row: ActivityRow) =>
+    groupOf(row) === search.kind || (search.kind === 'elections' && ['metaElection', 'metaRescue'].includes(row.kind));
   return rows
-    .filter((row) => isSelected(row, query) && (search.kind === '' || isGap(row) || groupOf(row) === search.kind))
+    .filter((row) => isSelected(row, query) && (search.kind === '' || isGap(row) || isOfKind(row)))
     .reverse()
     .sort((a, b) => b.at - a.at);
 }

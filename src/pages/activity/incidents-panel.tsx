@@ -4,6 +4,7 @@ import { extentInTime } from '#domain/cluster/incidents/incident.ts';
 import { overlaps } from '#lib/period.ts';
 import { matcherOf } from '#lib/typed-text.ts';
 import { useIncidentHistory } from '#state/cluster/use-periods.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
 import { formatNumber } from '#text/locale.ts';
 import { paths, withRange } from '#text/paths.ts';
@@ -24,12 +25,16 @@ export function IncidentsPanel() {
   const cluster = useClusterKey();
   const [search] = usePageSearch(eventSearch);
   const { range, period } = useShownPeriod();
-  const selected = useIncidentHistory({ history: queryOf(search, range) }).rows.filter((one) =>
-    overlaps(extentInTime(one), period),
-  );
-  const matches = matcherOf(search.filter.trim());
-  const rows = selected.filter(
-    (one) => hasUnlisted(one) || matches([incidentTitle(t, one), ...namesIn(one)].join(' ')),
+  const text = search.filter.trim();
+  const all = useIncidentHistory({ history: queryOf(search, range) }).rows;
+  const marked = useRows('incidentRecords', text === '' ? null : { history: { text } }).rows;
+  const matches = matcherOf(text);
+  const isMarked = (one: PastIncident) =>
+    !('code' in one) && marked.some(({ id, isMatch }) => isMatch && id === one.id);
+  const rows = all.filter(
+    (one) =>
+      overlaps(extentInTime(one), period) &&
+      (isMarked(one) || matches([incidentTitle(t, one), ...namesIn(one)].join(' '))),
   );
   const [showsAll, setShowsAll] = useState(false);
   if (rows.length === 0) return null;
@@ -59,10 +64,4 @@ function namesIn(incident: PastIncident): readonly string[] {
   if ('code' in incident) return incident.subjects.map(({ name }) => name);
   const { servers, unavailable, degraded } = incident;
   return [...servers.map(({ name }) => name), ...[...unavailable.named, ...degraded.named].map(({ key }) => key)];
-}
-
-/** Any of those may be what the text filter looks for. */
-function hasUnlisted(incident: PastIncident): boolean {
-  if ('code' in incident) return incident.count > incident.subjects.length;
-  return [incident.unavailable, incident.degraded].some(({ count, named }) => count > named.length);
 }

@@ -13,6 +13,7 @@ import { hasAtMostValues } from './value-count.ts';
 const period = shape<Period>({ from: localTime, to: localTime });
 
 const history = shape<HistoryQuery>({
+  text: v.exactOptional(text),
   part: v.exactOptional(
     byKind<ClusterPart>({
       server: { server },

@@ -23,6 +23,8 @@ export interface IncidentRecord {
   readonly degraded: AffectedStreams;
   /** In the selection for one stream: what it did to that stream. `unknown`: not all names were kept. */
   readonly effect?: 'unavailable' | 'degraded' | 'unknown';
+  /** The query's text matches one of its streams, or not all names were kept. */
+  readonly isMatch?: true;
 }
 
 export type IncidentTimes = Pick<IncidentRecord, 'begin' | 'end' | 'unseenSince'>;

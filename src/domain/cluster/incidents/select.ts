@@ -1,4 +1,5 @@
 import { overlaps } from '#lib/period.ts';
+import { matcherOf } from '#lib/typed-text.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { streamOfPart } from '#domain/cluster/model/cluster-part.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
@@ -7,11 +8,16 @@ import { extentInTime, namedOnly, type AffectedStreams, type IncidentRecord } fr
 /** An incident as pages get it, if the query selects it. */
 export function selectIncident(
   incident: IncidentRecord,
-  { part, account, period }: HistoryQuery,
+  { part, account, period, text }: HistoryQuery,
 ): readonly IncidentRecord[] {
   if (!overlaps(extentInTime(incident), period)) return [];
   const { servers, metas, unavailable, degraded } = incident;
-  const shown = { ...incident, unavailable: namedOnly(unavailable), degraded: namedOnly(degraded) };
+  const shown = {
+    ...incident,
+    unavailable: namedOnly(unavailable),
+    degraded: namedOnly(degraded),
+    ...(text && effectOn(incident, matcherOf(text)) && { isMatch: true as const }),
+  };
   if (part?.kind === 'server') return servers.some(({ name }) => name === part.server) ? [shown] : [];
   if (part?.kind === 'meta') return metas.some(({ domain }) => domain === part.domain) ? [shown] : [];
   const stream = streamOfPart(part);

@@ -11,6 +11,8 @@ export interface HistoryQuery {
   readonly part?: ClusterPart;
   readonly account?: AccountId;
   readonly period?: Period;
+  /** Narrows nothing, but marks the outages in which it matches a stream, also one that pages do not get. */
+  readonly text?: string;
   /** The id of one event. */
   readonly event?: string;
 }
