@@ -118,6 +118,7 @@ export interface Flows {
   readonly CreateStream?: ComponentType;
   readonly CreateBucket?: ComponentType<{ readonly kind: BucketKind }>;
   readonly EditStream?: ComponentType<{ readonly stream: StreamKey }>;
+  readonly ExportStream?: ComponentType<{ readonly stream: StreamKey }>;
   readonly CreateConsumer?: ComponentType<{ readonly stream: StreamKey }>;
   readonly EditConsumer?: ComponentType<{ readonly consumer: ConsumerKey }>;
   /** Moves a NATS Streaming system to JetStream. */
@@ -180,6 +181,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   CreateStream: runs('streamCreate'),
   CreateBucket: runs('streamCreate'),
   EditStream: runs('streamUpdate'),
+  ExportStream: asks('query:streamConfig'),
   CreateConsumer: runs('consumerCreate'),
   EditConsumer: runs('consumerUpdate'),
   StreamingMove: asks('controlMove'),

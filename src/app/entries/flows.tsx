@@ -37,6 +37,10 @@ const flows: Required<Flows> = {
   ConsumerControls: part(async () => (await import('#flows/consumer-controls.tsx')).ConsumerControls),
   ConsumerFetch: part(async () => (await import('#flows/fetch/consumer-fetch.tsx')).ConsumerFetch),
   ExpectedAssetActions: part(async () => (await import('#flows/expected/asset-actions.tsx')).ExpectedAssetActions),
+  ExportStream: part(
+    async () =>
+      (await Promise.all([import('#flows/wizard/stream/export-stream.tsx'), loadWizardMessages()]))[0].ExportStream,
+  ),
   FailedMessageDialog: part(
     async () => (await import('#flows/failures/failed-message-dialog.tsx')).FailedMessageDialog,
   ),

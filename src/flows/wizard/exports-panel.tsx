@@ -15,7 +15,7 @@ import { Segmented } from '#ui/segmented.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import type { FormTexts } from './form/form-texts.ts';
 
-const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
+export const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
 type ExportForm = (typeof forms)[number];
 
 /** A configuration exported for another tool. */
@@ -108,7 +108,7 @@ function Request({ command }: { readonly command: Command }) {
 }
 
 /** Where there is a choice of names, nothing can be copied before it is made, because either may replace a stream. */
-function Exported({ label, text, note, choices }: ExportText & { readonly label: string }) {
+export function Exported({ label, text, note, choices }: ExportText & { readonly label: string }) {
   const { t } = useTranslation();
   const [chosen, setChosen] = useState<'current' | 'earlier' | ''>('');
   const shown = choices === undefined ? text : chosen === '' ? null : choices[chosen].text;

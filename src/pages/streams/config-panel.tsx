@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { approximate, type Count, type Limit } from '#domain/base/count.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
+import { useFlows } from '#state/flows.tsx';
 import { formatBytesParts, formatCount, unknownText } from '#text/format.ts';
 import { formatList, formatMoment } from '#text/locale.ts';
 import { EmptyState } from '#ui/empty-state.tsx';
@@ -17,8 +18,13 @@ import { OtherSettings } from './other-settings.tsx';
 export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const { config } = stream;
+  const { ExportStream } = useFlows();
   return (
-    <Panel title={t('streams:configuration')} padding={config === null ? 'none' : 'normal'}>
+    <Panel
+      title={t('streams:configuration')}
+      right={config && ExportStream && <ExportStream stream={stream.key} />}
+      padding={config === null ? 'none' : 'normal'}
+    >
       {config === null ? (
         <EmptyState title={t(stream.health === 'unreachable' ? 'streams:configUnreachable' : 'streams:noConfig')} />
       ) : (

@@ -1,6 +1,7 @@
 /** A configuration in the formats of other tools. */
 export default {
   title: 'Export',
+  open: 'Export…',
   copyAs: 'Export as',
   form: {
     cli: 'nats CLI',

@@ -1,5 +1,6 @@
 export default {
   title: '导出',
+  open: '导出…',
   copyAs: '导出格式',
   form: {
     cli: 'nats CLI',
