@@ -6,7 +6,7 @@ import { connectAs } from '#scripts/demo/client.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
 import { retryingPublishOptions } from '#testing/new-stream.ts';
 import { chooseAction } from './support/action-menu.ts';
-import { goTo, openDemo } from './support/console.ts';
+import { goTo, leaveBy, openDemo } from './support/console.ts';
 import { startRelay, type Relay } from './support/relay.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
@@ -123,7 +123,7 @@ test(
     await upload(page, file, 5_000_000, 150_000);
     // A newer build is deployed in the meantime, so this build's files no longer exist.
     await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-    await page.getByRole('button', { name: 'Disconnect' }).click();
+    await leaveBy(page, 'Disconnect');
     const question = page.getByRole('dialog');
     await expect(question).toContainText('Upload of large.bin: chunks already uploaded will remain in the store.');
     await question.getByRole('button', { name: 'Keep running' }).click();

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expectKept, expectTold, logIn, logInWithCreds, problem } from './pages/connect-screen.ts';
+import { openUserMenu } from './support/console.ts';
 import { createOperatorMode, type Operator } from './support/operator.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World, type WorldOptions } from './support/world.ts';
@@ -80,7 +81,9 @@ test.describe('credentials files', () => {
     await logInWithCreds(page, wsUrlOf(world), await operator.creds('system'));
     await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 15_000 });
     // The servers identify the user and account by key, but the page shows their names.
+    await openUserMenu(page);
     await expect(page.getByText('ada · SYS')).toHaveAttribute('title', /^U[A-Z2-7]{55} · A[A-Z2-7]{55}$/);
+    await page.keyboard.press('Escape');
   });
 
   test('an account at its connection limit is reported', async ({ page }) => {

@@ -5,7 +5,7 @@ import { Relay } from '#scripts/cluster/relay.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { createStream } from '#testing/account-api.ts';
-import { goTo } from './support/console.ts';
+import { goTo, leaveBy } from './support/console.ts';
 import { logIn } from './support/login.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type Cluster, type World } from './support/world.ts';
@@ -66,7 +66,7 @@ test('drafts and audit log entries are hidden from another cluster with the same
   await goTo(page, 'create/stream?account=APP&step=essentials');
   await nameField(page).fill('HALF-TYPED');
 
-  await page.getByRole('button', { name: 'Disconnect' }).click();
+  await leaveBy(page, 'Disconnect');
   address.leadTo(portOf(second));
   await connect(page);
   await change(page);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { expectClean } from './support/axe.ts';
-import { goTo, openHealthy } from './support/console.ts';
+import { goTo, openHealthy, openUserMenu } from './support/console.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -62,6 +62,7 @@ test.describe('actions on a single server', { tag: '@verify' }, () => {
     await page.keyboard.press('Escape');
 
     // The console's own connection has no actions.
+    await openUserMenu(page);
     const via =
       /via (\S+)/.exec(
         (await page
@@ -69,6 +70,7 @@ test.describe('actions on a single server', { tag: '@verify' }, () => {
           .first()
           .textContent()) ?? '',
       )?.[1] ?? '';
+    await page.keyboard.press('Escape');
     await goTo(page, `servers/${via}`);
     const own = page.getByTestId('client-row').filter({ hasText: '(own)' });
     await expect(own).toHaveCount(1, { timeout: 20_000 });

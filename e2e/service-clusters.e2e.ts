@@ -68,7 +68,9 @@ test('two clusters of one name share no rows, actions, audit log or drafts, in a
   await expect(page).toHaveURL(`${service.url}/clusters/eu/#/c/C1/${newStream}`, patient);
   await expect(nameField(page)).toHaveValue('FOR-EU', patient);
   await expect(page).toHaveTitle(/\beu · /);
+  await expect(switchOf(page).getByTestId('cluster-label')).toHaveCount(0);
   await switchTo(page, 'us');
+  await expect(switchOf(page).getByTestId('cluster-label')).toHaveText('Production');
   await goTo(page, newStream);
   await expect(nameField(page)).toHaveValue('');
   await goTo(page, 'streams');

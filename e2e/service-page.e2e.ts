@@ -5,7 +5,7 @@ import { nodeOf } from '#testing/scripted-server/cluster.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { startScriptedServer, type ScriptedServer } from '#testing/scripted-server/scripted-server.ts';
 import { expectCleanInBothThemes } from './support/axe.ts';
-import { goTo, serverRow, waitForHealthy, waitForOverview } from './support/console.ts';
+import { goTo, leaveBy, openUserMenu, serverRow, waitForHealthy, waitForOverview } from './support/console.ts';
 import { scriptedLogin } from './support/scripted.ts';
 import { startService, type TestService } from './support/service.ts';
 import { test as base, expect } from './support/test.ts';
@@ -66,10 +66,12 @@ test('a browser signs in with a one-time address, and signing out empties all it
   await page.goto(service.oneTimeAddress);
   await expectLive(page);
   await expect(page).toHaveURL(place);
+  await openUserMenu(page);
   await expect(page.getByText('Through the Conclave service')).toBeVisible();
+  await page.keyboard.press('Escape');
   await expectLive(wall);
 
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await leaveBy(page, 'Sign out');
   await expectScreen(page, 'signedOut');
   await expectScreen(wall, 'ended');
   await expect(page).toHaveTitle('Conclave');
@@ -158,7 +160,7 @@ test(
     const field = await nameField(page).elementHandle();
     await service.stop('SIGKILL');
     await expect(banner(page, lost)).toBeVisible();
-    await page.getByRole('button', { name: 'Sign out' }).click();
+    await leaveBy(page, 'Sign out');
     await expect(page.getByText('Still signed in')).toBeVisible();
 
     server.switches.silent = ['>'];

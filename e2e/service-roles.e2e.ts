@@ -21,7 +21,7 @@ import type { ChangedWall } from '#domain/session/access/walls.ts';
 import { Codec } from '#engine/codec.ts';
 import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
 import { documentedOperations, tableRoles } from '#testing/role-table.ts';
-import { goTo, waitForOverview } from './support/console.ts';
+import { goTo, openUserMenu, waitForOverview } from './support/console.ts';
 import { attempts, attemptWatch, backUp, visit, type Targets, type Visitor } from './support/operations.ts';
 import { addressFor, signInAs } from './support/people.ts';
 import { clientUrl } from './support/service.ts';
@@ -288,7 +288,9 @@ async function openAs(page: Page, role: Role) {
 
 test('a viewer’s pages load without a refusal, and those of an operator say which role they need', async ({ page }) => {
   const refusals = await openAs(page, 'viewer');
+  await openUserMenu(page);
   await expect(page.getByText('Read-only view')).toBeVisible();
+  await page.keyboard.press('Escape');
   const main = page.getByRole('main');
   const stream = 'streams/APP/operator';
   const looking = {

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import config from '../playwright.config.ts';
 import { makeCertificates } from '#scripts/cluster/certificates.ts';
+import { leaveBy } from './support/console.ts';
 import { expectCleanInBothThemes } from './support/axe.ts';
 import { startReverseProxy, type ReverseProxy } from './support/reverse-proxy.ts';
 import { password, test as base } from './support/team.ts';
@@ -57,7 +58,7 @@ test('behind a proxy, a person signs in by keyboard, keeps the link, and is told
   await page.getByLabel('Token').fill(token);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await expectLive(page);
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await leaveBy(page, 'Sign out');
   await expect(alert(page)).toContainText('You have signed out');
   await expect(page.getByLabel('Password')).toBeVisible();
 });
@@ -79,7 +80,7 @@ test('a person whom the proxy names waits for a role, and leaves when its sessio
   await expect(page.getByRole('textbox')).toHaveCount(0);
   writeFileSync(roles, 'alice@example.com:viewer\n');
   await expectLive(page);
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await leaveBy(page, 'Sign out');
   await expect(page.getByText('You are signed in through a proxy.')).toBeVisible();
 
   front.identity = null;

@@ -1,4 +1,5 @@
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
+import { leaveBy, waitForOverview } from '#e2e/support/console.ts';
 import { createOperatorMode } from '#e2e/support/operator.ts';
 import { scriptedLogin } from '#e2e/support/scripted.ts';
 import { expectKept, expectTold, logIn, logInWithCreds, problem } from './connect-screen.ts';
@@ -17,6 +18,24 @@ test('a closed port and a TLS URL for a plain port both show the likely causes',
   await expect(problem(page, 'unreachable')).toContainText(world.url);
   await logIn(page, world.server.urls[0]!.replace('ws:', 'wss:'), user, password);
   await expect(problem(page, 'unreachable')).toContainText('wss://', { timeout: 15_000 });
+});
+
+test('a cluster has its label only at the addresses that are listed for it', async ({ page, start }) => {
+  const other = await start(demoCluster());
+  const world = await start(demoCluster(), { build: 'production', wsOrigins: other.server.urls });
+  const config = {
+    servers: [{ name: 'C1', urls: world.server.urls }],
+    labels: [{ cluster: 'C1', text: 'Production' }],
+  };
+  await page.route('**/config.json', (route) => route.fulfill({ json: config }));
+  await page.goto(world.url);
+  const label = page.getByTestId('cluster-label').filter({ visible: true });
+  await logIn(page, world.server.urls[0]!, user, password);
+  await expect(label).toHaveText('Production');
+  await leaveBy(page, 'Disconnect');
+  await logIn(page, other.server.urls[0]!, user, password);
+  await waitForOverview(page);
+  await expect(label).toHaveCount(0);
 });
 
 test('a URL blocked by the Content Security Policy is reported as blocked', async ({ page, start }) => {

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { readCatalogues } from '#scripts/messages/catalogues.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { expectClean } from '#e2e/support/axe.ts';
-import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { goTo, openHealthy, openUserMenu } from '#e2e/support/console.ts';
 import { mainPages } from '#e2e/support/main-pages.ts';
 import { expect, test } from './test.ts';
 
@@ -41,6 +41,15 @@ test.describe('in a Chinese browser', () => {
     await page.getByRole('button', { name: '以管理员身份打开' }).click();
     await expect(page.getByTestId('overview-sentence')).toHaveText('健康');
     await expectClean(page);
+    await page.keyboard.press('Control+k');
+    for (const [typed, key] of [
+      ['topology', 'shell:nav.topology'],
+      ['purge orders', 'actions:button.streamPurge'],
+    ] as const) {
+      await page.getByRole('dialog').getByRole('combobox').fill(typed);
+      await expect(page.getByRole('option').first()).toContainText(catalogues.get('zh-CN')!.get(key)!);
+    }
+    await page.keyboard.press('Escape');
     await page.setViewportSize({ width: 390, height: 844 });
     for (const [path, shown] of Object.values(mainPages)) {
       await goTo(page, path);
@@ -78,6 +87,7 @@ test(
     expect(loaded.filter((url) => url.includes('/chinese-'))).toEqual([]);
     const [worker] = page.workers();
 
+    await openUserMenu(page);
     await page.getByRole('combobox', { name: 'Language' }).selectOption('zh-CN');
     await expect(headline).toHaveText('健康');
     await expect.poll(() => untranslated(page)).toEqual([]);

@@ -17,6 +17,9 @@ test(
 
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(navigation.locator('a, button')).toHaveText(['Overview', 'Streams', 'Servers', 'Lag', 'More']);
+    await navigation.getByRole('link', { name: 'Overview' }).click();
+    await expect(page.getByTestId('cluster-picture')).toBeVisible();
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(844);
     await navigation.getByRole('button', { name: 'More' }).click();
     await page.getByRole('dialog').getByRole('link', { name: 'Topology' }).click();
     await expect(page).toHaveURL(/\/topology$/);

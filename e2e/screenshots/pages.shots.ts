@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { languages } from '#text/locale.ts';
-import { goTo, openHealthy } from '#e2e/support/console.ts';
+import { goTo, openHealthy, openUserMenu } from '#e2e/support/console.ts';
 import { mainPages } from '#e2e/support/main-pages.ts';
 import { startWorld } from '#e2e/support/world.ts';
 import { saveInBothThemes } from './save.ts';
@@ -18,7 +18,9 @@ test('the main pages, in each language, theme and width', async ({ page }) => {
     await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy', { timeout: 60_000 });
     for (const language of languages) {
       await page.setViewportSize(viewports[0]!);
+      await openUserMenu(page);
       await page.getByRole('combobox', { name: /^(Language|语言)$/ }).selectOption(language);
+      await page.keyboard.press('Escape');
       await expect(page.locator('html')).toHaveAttribute('lang', language);
       for (const viewport of viewports) {
         await page.setViewportSize(viewport);

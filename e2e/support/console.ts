@@ -23,7 +23,7 @@ export async function demoAddress(world: Demo, role: DemoRole = 'admin'): Promis
 /** Opens the demo and signs in with a role, as a new user would. `file`: another document, such as `wall.html`. */
 export async function openDemo(page: Page, world: Demo, role: DemoRole = 'admin', file = '') {
   await page.goto((await demoAddress(world, role)).replace('/#', `/${file}#`));
-  if (!isServiceMode()) await page.getByRole('button', { name: new RegExp(role, 'i') }).click();
+  if (!isServiceMode()) await page.getByRole('button', { name: `Open as ${role}` }).click();
   if (file === 'wall.html') {
     // Without a route, this document is the wall monitor.
     await expect(page.getByTestId('wall')).toBeVisible();
@@ -34,7 +34,7 @@ export async function openDemo(page: Page, world: Demo, role: DemoRole = 'admin'
 
 /** Selects a role on the demo's connect page. */
 export async function chooseRole(page: Page, role: DemoRole) {
-  await page.getByRole('button', { name: new RegExp(role, 'i') }).click();
+  await page.getByRole('button', { name: `Open as ${role}` }).click();
   await waitForOverview(page);
 }
 
@@ -52,6 +52,16 @@ export async function goTo(page: Page, path: string, cluster = clusterOf(page)) 
     },
     `#/c/${encodeURIComponent(cluster)}/${path}`,
   );
+}
+
+/** Opens the menu with the session's details, the theme, the language and the way out. */
+export async function openUserMenu(page: Page) {
+  await page.getByTestId('user-menu').click();
+}
+
+export async function leaveBy(page: Page, name: 'Sign out' | 'Disconnect') {
+  await openUserMenu(page);
+  await page.getByRole('button', { name, exact: true }).click();
 }
 
 /** Presses Enter once the button is enabled. `press` alone does not wait for that and would have no effect. */

@@ -48,6 +48,7 @@ export async function namesakeService({ eu, us }: Namesakes, webhookUrl?: string
     };
     return ['--context', context('admin'), '--account-context', context('app')];
   };
+  const config = file('config.json', JSON.stringify({ labels: [{ cluster: 'us', text: 'Production' }] }));
   const own = ['--state', join(folder, 'state'), '--code-file', file('code', code), '--port', String(port)];
   const webhook = webhookUrl === undefined ? [] : ['--webhook-file', file('webhook', webhookUrl)];
   const url = `http://127.0.0.1:${String(port)}`;
@@ -63,6 +64,7 @@ export async function namesakeService({ eu, us }: Namesakes, webhookUrl?: string
       running = await launchService([
         ...labels.flatMap(contextsOf),
         ...own,
+        ...(labels.includes('us') ? ['--config', config] : []),
         ...webhook,
         '--pages',
         demoBuild.directory,

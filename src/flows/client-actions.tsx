@@ -13,7 +13,7 @@ export function ClientActions({ client }: { readonly client: Client }) {
   const { server, cid } = client;
   const kinds = isLeafNode(client) ? (['clientClose'] as const) : (['clientNudge', 'clientClose'] as const);
   return (
-    <span className="flex justify-end pointer-coarse:[&>button]:w-7">
+    <span className="flex justify-end pointer-coarse:[&>button]:size-7">
       {kinds.map((kind) => {
         const Icon = icons[kind];
         return (

@@ -37,6 +37,7 @@ describe('--config', () => {
           thresholds: {},
         },
         frameOrigins: [],
+        labels: [],
       },
     });
     expect(warn.mock.calls).toEqual([[`${file}: "colour" is ignored.`]]);

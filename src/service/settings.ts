@@ -22,6 +22,7 @@ const originsRule =
 export interface ClusterConfig {
   readonly settings: InstallationSettings;
   readonly frameOrigins: readonly string[];
+  readonly labels?: InstallationConfig['labels'];
 }
 
 /** Reads `config.json`. A file with errors is refused, because it may require an audit record. */
@@ -32,9 +33,9 @@ export function readSettings(
   if (file === undefined) return ok({ settings: { accountPrefix: defaults.accountPrefix }, frameOrigins: [] });
   const config = readConfigFile(file, warn);
   if (!config.ok) return config;
-  const { accountPrefix, audit, thresholds, pollBudget, embed, streaming } = config.value;
+  const { accountPrefix, audit, thresholds, pollBudget, embed, streaming, labels } = config.value;
   if (streaming.length > 0) warn(`${file}: "streaming" is only for page-only mode. Use --streaming-context.`);
-  return ok({ settings: { accountPrefix, audit, thresholds, pollBudget }, frameOrigins: embed.origins });
+  return ok({ settings: { accountPrefix, audit, thresholds, pollBudget }, frameOrigins: embed.origins, labels });
 }
 
 export function readConfigFile(file: string, warn: (text: string) => void): Result<InstallationConfig, StartFailure> {

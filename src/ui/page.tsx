@@ -37,12 +37,10 @@ export function Page({ title, lead, actions, fill = false, tabs, children }: Pag
       <TableHostContext value={host}>
         {hasTabs ? (
           <>
-            <header className="grid shrink-0 grid-cols-[minmax(0,1fr)_auto] gap-x-6 shadow-[inset_0_-1px_var(--line)] @4xl:grid-cols-[fit-content(30%)_minmax(0,1fr)_auto]">
-              <div className="flex min-h-13 items-center *:min-w-0">{heading}</div>
-              <div className="col-span-2 row-start-2 flex *:min-w-0 *:flex-1 @4xl:col-span-1 @4xl:col-start-2 @4xl:row-start-1">
-                {tabs}
-              </div>
-              <div className="flex items-center gap-2">
+            <header className="flex shrink-0 flex-wrap justify-between gap-x-6 shadow-[inset_0_-1px_var(--line)] @4xl:grid @4xl:grid-cols-[fit-content(30%)_minmax(0,1fr)_auto]">
+              <div className="flex min-h-13 min-w-0 items-center *:min-w-0">{heading}</div>
+              <div className="flex min-w-0 basis-full *:min-w-0 *:flex-1 @max-4xl:order-last">{tabs}</div>
+              <div className="flex flex-wrap items-center gap-2">
                 {tools}
                 {actions}
               </div>
@@ -59,7 +57,7 @@ export function Page({ title, lead, actions, fill = false, tabs, children }: Pag
               {lead !== undefined && <p className="text-text-2">{lead}</p>}
             </div>
             {/* Without actions and without a table, this leaves no gap. */}
-            <div className="flex flex-wrap items-center gap-2 has-[>:only-child:empty]:hidden">
+            <div className="flex flex-wrap items-center gap-2 has-[>:only-child:empty]:hidden @max-lg:has-[input]:w-full @max-lg:*:has-[input,select]:grow">
               {actions}
               {tools}
             </div>

@@ -8,6 +8,9 @@ export { setMessageContext, type MessageKey, type MessageValues, type Translate 
 const translator = createStore(() => ({ t: translate(i18next.t) }));
 i18next.on('languageChanged', () => translator.setState({ t: translate(i18next.t) }));
 
+/** The English words of a message, which people search by in any language. */
+export const inEnglish: Translate = translate(i18next.getFixedT('en'));
+
 /** The same function until the language changes. */
 export function useTranslation(): { readonly t: Translate } {
   return useStore(translator);

@@ -11,10 +11,21 @@ export function ClusterLabel() {
   return (
     <span
       data-testid="cluster-label"
-      className="type-small inline-block max-w-full shrink-0 truncate rounded-control px-1.5 py-0.5 align-middle font-medium"
+      title={literal(label.text)}
+      className="type-small inline-block max-w-24 shrink-0 truncate rounded-control px-1.5 py-0.5 align-middle font-medium"
       style={{ color: `var(--label-${label.colour})`, background: `var(--label-${label.colour}-tint)` }}
     >
       {literal(label.text)}
     </span>
+  );
+}
+
+/** A band in the label's colour along the top of the window. */
+export function ClusterBand() {
+  const label = use(ClusterLabelContext);
+  return (
+    label && (
+      <div className="fixed inset-x-0 top-0 z-20 h-0.75" style={{ background: `var(--label-${label.colour})` }} />
+    )
   );
 }

@@ -1,6 +1,7 @@
 /** Keycloak with its defaults, and only the steps of `docs/operate/single-sign-on.md`. */
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
+import { leaveBy } from '#e2e/support/console.ts';
 import { stopServices } from '#e2e/support/service.ts';
 import { password, test } from '#e2e/support/team.ts';
 import { startKeycloak } from './keycloak.ts';
@@ -64,7 +65,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     };
     await admin('POST', `${client}/protocol-mappers/models`, mapper);
     await admin('POST', `${user}/logout`);
-    await click(laptop, 'Sign out');
+    await leaveBy(laptop, 'Sign out');
     await signIn(laptop);
     await expectRole(laptop, 'administrator');
     expect(await admin('GET', `${client}/offline-sessions`)).toEqual([]);
@@ -82,7 +83,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
 
   await test.step('a sign-out in Conclave revokes the token of that browser alone', async () => {
     expect(await sessionsAtKeycloak()).toBe(2);
-    await click(phone, 'Sign out');
+    await leaveBy(phone, 'Sign out');
     await expect.poll(sessionsAtKeycloak).toBe(1);
   });
 

@@ -7,6 +7,7 @@ import { ensureFromConda } from '#scripts/setup/conda.ts';
 import { startProvider } from '#testing/identity-provider.ts';
 import { demoCluster } from '#testing/scripted-server/demo-cluster.ts';
 import { startScriptedServer } from '#testing/scripted-server/scripted-server.ts';
+import { leaveBy } from '#e2e/support/console.ts';
 import { expectCleanIn } from '#e2e/support/axe.ts';
 import { bearer } from '#e2e/support/frame-tokens.ts';
 import { portForProgram, startProgram } from '#e2e/support/programs.ts';
@@ -54,7 +55,7 @@ test('with OpenID Connect', async ({ page, team }) => {
   await expectLive(page);
   await expect(page).toHaveURL(`${team.url}/clusters/nats/${link}`);
 
-  await click(page, 'Sign out');
+  await leaveBy(page, 'Sign out');
   await expect(page.getByText('You have signed out')).toBeVisible();
   provider.behaviour.idToken = { aud: 'other' };
   await click(page, 'Continue with single sign-on');

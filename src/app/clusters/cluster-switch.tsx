@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { ChevronDown } from 'lucide-react';
+import { ChevronsUpDown } from 'lucide-react';
 import { useId } from 'react';
 import { labelledName, type ListedCluster } from '#domain/session/installation/served-clusters.ts';
 import { useServedCluster, useClusterLabel } from '#state/service/served-cluster.ts';
@@ -11,6 +11,7 @@ import { NameScope, type NameReaders } from '#ui/names/name-scope.tsx';
 import { Popover } from '#ui/popover.tsx';
 import { toneText } from '#ui/tone.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { ClusterLabel } from '#widgets/cluster-label.tsx';
 import { Name } from '#widgets/name.tsx';
 import { useWorstState } from '#app/shell/use-worst-state.ts';
 import { ClusterLinks } from './cluster-links.tsx';
@@ -40,15 +41,18 @@ export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
           aria-label={joinFacts([t('clusters:switch'), literal(name), t(`clusters:state.${mark}`)])}
           aria-describedby={isAlone ? undefined : note}
           className={clsx(
-            'grid w-full items-center gap-x-2.5 gap-y-1 rounded-control border border-line-strong px-2 py-1.5 text-left hover:bg-raised',
+            'grid w-full items-center gap-x-2.5 gap-y-1 rounded-control px-2 py-1.5 text-left hover:bg-raised',
             isCompact ? 'grid-cols-[auto_minmax(0,1fr)_fit-content(50%)_auto]' : 'grid-cols-[auto_minmax(0,1fr)_auto]',
           )}
         >
           <Mark tone={mark} />
           <NameScope rows={clusters} names={clusterNames}>
-            <Name text={name} among="cluster" className="type-strong" />
+            <span className="flex min-w-0 flex-wrap items-center gap-x-2">
+              <Name text={name} among="cluster" className="type-strong" />
+              <ClusterLabel />
+            </span>
           </NameScope>
-          <ChevronDown size={14} aria-hidden className="-col-end-1 row-start-1 text-text-2" />
+          <ChevronsUpDown size={14} aria-hidden className="-col-end-1 row-start-1 text-text-2" />
           <span
             id={note}
             hidden={isAlone}

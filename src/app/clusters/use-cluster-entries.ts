@@ -1,3 +1,4 @@
+import { useLocation } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { labelledName } from '#domain/session/installation/served-clusters.ts';
 import { useServedCluster } from '#state/service/served-cluster.ts';
@@ -6,7 +7,7 @@ import { literal } from '#text/literal.ts';
 import { joinFacts } from '#text/locale.ts';
 import { useTranslation } from '#ui/translate.ts';
 import type { PaletteEntry } from '#app/shell/palette-entries.ts';
-import { useRouteInfo } from '#app/shell/route-info.ts';
+import { parseRoute } from '#app/shell/route-info.ts';
 import { stateWord } from './cluster-state.ts';
 import { switchTarget } from './switch-target.ts';
 
@@ -15,7 +16,7 @@ export function useClusterEntries(): readonly PaletteEntry[] {
   const { t } = useTranslation();
   const own = useServedCluster();
   const { clusters, isStale } = useClusterList(own !== null && own.label !== null);
-  const { screen, part } = useRouteInfo();
+  const path = useLocation({ select: ({ pathname }) => pathname });
   return useMemo(
     () =>
       clusters
@@ -23,10 +24,10 @@ export function useClusterEntries(): readonly PaletteEntry[] {
         .map((cluster) => ({
           id: `cluster ${cluster.id}`,
           text: literal(labelledName(cluster.label, cluster.name) ?? ''),
-          href: switchTarget(cluster, { screen, part }),
+          href: switchTarget(cluster, parseRoute(path)),
           detail: joinFacts([t('clusters:inPalette'), stateWord(t, cluster, isStale)]),
           leaves: true,
         })),
-    [clusters, isStale, own, screen, part, t],
+    [clusters, isStale, own, path, t],
   );
 }

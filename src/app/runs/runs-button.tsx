@@ -27,7 +27,7 @@ export function RunsButton() {
           aria-haspopup="dialog"
           data-testid="runs"
           onClick={() => setOpen(true)}
-          className="type-small flex h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised"
+          className="flex h-7 items-center gap-2 rounded-control px-2 text-text-2 hover:bg-raised"
         >
           {unfinished.length > 0 && <Mark tone={isStale ? 'unknown' : isHeld ? 'warn' : 'busy'} />}
           {t('shell:runs', { count: unfinished.length })}

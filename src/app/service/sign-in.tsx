@@ -42,7 +42,7 @@ export function SignIn({ denial }: { readonly denial: PersonDenial }) {
       {!isPlain && <DenialNotice denial={denial} offer={offer} />}
       <div className="flex flex-wrap gap-2 empty:hidden">
         {hasProvider && <ProviderSignIn denial={denial} offer={offer} />}
-        {offer.isSuspended && <ServiceSignOut isLabelled />}
+        {offer.isSuspended && <ServiceSignOut />}
       </div>
       {hasProvider && method !== undefined && (
         <p className="border-t border-line pt-4 text-text-2">{t('service:withoutProvider')}</p>

@@ -2,6 +2,7 @@ import { lazy, Suspense, useCallback, useRef, useState } from 'react';
 import { useCluster } from '#state/cluster/use-rows.ts';
 import { useStreamingLookout } from '#state/stored/streaming-systems.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { ClusterBand } from '#widgets/cluster-label.tsx';
 import { loadPageMessages } from '#app/i18n/start.ts';
 import { Banners } from './banners.tsx';
 import { Content } from './content.tsx';
@@ -56,6 +57,7 @@ export function ConsoleShell() {
       >
         {t('shell:skip')}
       </a>
+      <ClusterBand />
       <Sidebar cluster={cluster} />
       <div className="flex min-w-0 flex-1 flex-col">
         <TopBar onJump={onPalette} onViews={onViews} />
@@ -64,7 +66,7 @@ export function ConsoleShell() {
         <main
           id="content"
           tabIndex={0}
-          className="min-h-0 flex-1 overflow-y-auto outline-none in-data-by-key:not-data-quiet:focus-visible:focus-ring-inset"
+          className="relative min-h-0 flex-1 overflow-y-auto overscroll-y-contain outline-none in-data-by-key:not-data-quiet:focus-visible:focus-ring-inset"
         >
           <Content />
         </main>

@@ -15,12 +15,12 @@ export function LanguageSwitch() {
     setFailed(!(await showLanguage(language)));
   };
   return (
-    <div className="type-small min-w-0">
-      <label className="flex h-7 w-fit items-center gap-1 rounded-control pl-1.5 text-text-2 hover:bg-raised hover:text-text pointer-coarse:h-10">
+    <div className="min-w-0">
+      <label className="flex h-8 items-center gap-2 rounded-control pl-2 text-text-2 hover:bg-raised hover:text-text pointer-coarse:h-10">
         <Languages size={15} className="shrink-0" aria-hidden />
         <select
           aria-label={t('shell:language')}
-          className="h-full min-w-0 rounded-control bg-transparent"
+          className="h-full min-w-0 flex-1 rounded-control bg-transparent"
           value={currentLanguage()}
           onChange={({ target }) => void choose(languages[target.selectedIndex] ?? 'en')}
         >

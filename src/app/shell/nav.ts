@@ -10,6 +10,8 @@ import {
   LayoutDashboard,
   Inbox,
   Layers,
+  ListChecks,
+  MailX,
   Monitor,
   Plug,
   RadioTower,
@@ -29,6 +31,8 @@ export type Screen =
   | 'placement'
   | 'streams'
   | 'consumers'
+  | 'failed'
+  | 'expected'
   | 'kv'
   | 'objects'
   | 'lag'
@@ -64,6 +68,7 @@ export const navGroups: readonly (readonly NavItem[])[] = [
       href: paths.consumers,
       count: (c) => formatCount(c.summary.consumers),
     },
+    { screen: 'failed', key: 'h', icon: MailX, href: paths.failed },
     {
       screen: 'kv',
       key: 'v',
@@ -91,6 +96,7 @@ export const navGroups: readonly (readonly NavItem[])[] = [
   [
     { screen: 'activity', key: 'a', icon: History, href: paths.activity },
     { screen: 'report', key: 'f', icon: ClipboardCheck, href: paths.report },
+    { screen: 'expected', key: 'e', icon: ListChecks, href: paths.expected },
     { screen: 'walls', key: 'd', icon: Monitor, href: paths.walls },
     { screen: 'streaming', key: 'y', icon: RadioTower, href: paths.streaming },
   ],
@@ -100,15 +106,10 @@ export const navItems: readonly NavItem[] = navGroups.flat();
 
 /** A screen that has a shortcut and is listed in the palette. */
 export interface Destination extends Pick<NavItem, 'key' | 'href'> {
-  readonly screen: Screen | 'access' | 'expected' | 'failed';
+  readonly screen: Screen | 'access';
 }
 
-export const destinations: readonly Destination[] = [
-  ...navItems,
-  { screen: 'access', key: 'c', href: paths.access },
-  { screen: 'expected', key: 'e', href: paths.expected },
-  { screen: 'failed', key: 'h', href: paths.failed },
-];
+export const destinations: readonly Destination[] = [...navItems, { screen: 'access', key: 'c', href: paths.access }];
 
 const tabScreens = ['overview', 'streams', 'servers', 'lag', 'consumers'] as const satisfies readonly Screen[];
 

@@ -9,28 +9,29 @@ import { paths, withRange } from '#text/paths.ts';
 import { Mark } from '#ui/mark.tsx';
 import { toneText } from '#ui/tone.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { ClusterLabel } from '#widgets/cluster-label.tsx';
 import { Name } from '#widgets/name.tsx';
 import { LazyClusterSwitch } from '#app/clusters/lazy-parts.tsx';
 import { Brand } from './logo.tsx';
 import type { NavItem } from './nav.ts';
 import { useRouteInfo, type ScreenName } from './route-info.ts';
-import { SessionPanel } from './session-panel.tsx';
 import { useScreens } from './use-screens.ts';
 import { useWorstState } from './use-worst-state.ts';
+import { UserMenu } from './user-menu.tsx';
 
 /** Side navigation for wide screens. In a low window, everything below the brand scrolls. */
 export function Sidebar({ cluster }: { readonly cluster: string }) {
   const { t } = useTranslation();
   const { groups } = useScreens();
   return (
-    <div className="hidden w-52 shrink-0 flex-col border-r border-line md:flex">
-      <a href={paths.overview(cluster)} className="flex h-12 shrink-0 items-center border-b border-line px-4 text-text">
+    <div className="hidden w-52 shrink-0 flex-col border-r border-line bg-sidebar md:flex">
+      <a href={paths.overview(cluster)} className="flex h-12 shrink-0 items-center px-4 text-text">
         <Brand />
       </a>
       <div className="relative flex min-h-0 flex-1 flex-col overflow-y-auto">
         <ClusterName cluster={cluster} />
         <NavList label={t('shell:navigation')} cluster={cluster} groups={groups} rowClass="h-7" />
-        <SessionPanel className="mt-auto border-t border-line p-3" />
+        <UserMenu className="mt-auto p-2" />
       </div>
     </div>
   );
@@ -85,17 +86,15 @@ function ClusterName({ cluster }: { readonly cluster: string }) {
   const { mark } = useWorstState();
   const hasOthers = useContextLabel() !== null;
   return hasOthers ? (
-    <div className="px-2 pt-3">
+    <div className="px-2 pt-1">
       <LazyClusterSwitch isCompact={false} />
     </div>
   ) : (
-    <div className="px-4 pt-3">
-      <p className="type-label text-text-3">{t('shell:cluster')}</p>
-      <p className="type-strong flex items-center gap-3">
-        <Mark tone={mark} label={t(`shell:worst.${mark}`)} className="mx-[1.5px]" />
-        <Name text={name} among="cluster" />
-      </p>
-    </div>
+    <p className="type-strong flex h-9 shrink-0 items-center gap-2 px-4">
+      <Mark tone={mark} label={t(`shell:worst.${mark}`)} className="mr-[5.5px] ml-[1.5px]" />
+      <Name text={name} among="cluster" />
+      <ClusterLabel />
+    </p>
   );
 }
 
@@ -110,7 +109,7 @@ export interface NavListProps {
 /** These take over the time range of the page that is left. */
 const withTime: readonly ScreenName[] = ['overview', 'lag', 'activity'];
 
-/** Links to screens, each with its count, and a hairline between groups. */
+/** Links to screens, each with its count, in groups. */
 export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListProps) {
   const isStale = useStaleness() !== null;
   const row = useCluster();
@@ -118,9 +117,9 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
   const { nameOf } = useScreens();
   const range = useChosenRange();
   return (
-    <nav aria-label={label} className="divide-y divide-line">
+    <nav aria-label={label} className="px-2">
       {groups.map((group) => (
-        <div key={group[0]?.screen} className="py-2">
+        <div key={group[0]?.screen} className="py-1.5">
           {group.map(({ screen, icon: Icon, href, count }) => (
             <a
               key={screen}
@@ -128,18 +127,16 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
               aria-current={screen === here ? 'page' : undefined}
               onClick={onFollow}
               className={clsx(
-                'flex items-center gap-3 px-4 focus-visible:focus-ring-inset',
+                'flex items-center gap-3 rounded-control px-2 focus-visible:focus-ring-inset',
                 rowClass,
-                screen === here
-                  ? 'bg-raised text-text shadow-[inset_2px_0_var(--accent)] [&>svg]:text-accent'
-                  : 'text-text-2 hover:text-text',
+                screen === here ? 'bg-text/7 font-medium text-text [&>svg]:text-accent' : 'text-text-2 hover:text-text',
               )}
             >
               <Icon size={15} strokeWidth={1.75} aria-hidden className="shrink-0" />
               <span className="mr-auto truncate">{nameOf(screen)}</span>
               {screen === 'overview' && <ProblemBadge />}
               {count !== undefined && row !== null && (
-                <span className="type-mono text-text-3">{isStale ? formatCount(null) : count(row)}</span>
+                <span className="type-small text-text-3">{isStale ? formatCount(null) : count(row)}</span>
               )}
             </a>
           ))}
@@ -161,7 +158,7 @@ export function ProblemBadge({ className }: { readonly className?: string }) {
     <span
       role="img"
       aria-label={count === null ? t(`shell:worst.${mark}`) : t('shell:openProblems', { count })}
-      className={clsx('type-mono flex items-center gap-1', toneText[mark], className)}
+      className={clsx('type-small flex items-center gap-1', toneText[mark], className)}
     >
       <Mark tone={mark} />
       {count !== null && formatCount(count)}

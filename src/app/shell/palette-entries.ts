@@ -8,7 +8,8 @@ import { literal } from '#text/literal.ts';
 import { joinFacts } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';
 import { paths } from '#text/paths.ts';
-import type { Translate } from '#text/translator.ts';
+import type { MessageKey, Translate } from '#text/translator.ts';
+import { inEnglish } from '#ui/translate.ts';
 import type { OfferedScreens } from './use-screens.ts';
 
 export interface PaletteEntry {
@@ -35,11 +36,17 @@ export interface PaletteAction {
   readonly href: (index: number) => string;
 }
 
+/** These messages in the page's language and in English. */
+export function searchWords(t: Translate, ...keys: readonly MessageKey[]): string {
+  return keys.flatMap((key) => [t(key), inEnglish(key)]).join('\n');
+}
+
 export function screenEntries(t: Translate, cluster: string, screens: OfferedScreens): readonly PaletteEntry[] {
   return screens.destinations.map(({ screen, key, href }) => ({
     id: `screen ${screen}`,
     text: screens.nameOf(screen),
     detail: t('palette:kind.screen'),
+    within: inEnglish(`shell:nav.${screen}`),
     href: href(cluster),
     keys: ['g', key],
   }));
@@ -61,7 +68,7 @@ export function taskEntries(t: Translate, cluster: string, screens: OfferedScree
       id: `task ${task}`,
       text: t(`palette:task.${task}.name`),
       detail: screens.nameOf(page),
-      within: t(`palette:task.${task}.words`),
+      within: searchWords(t, `palette:task.${task}.name`, `palette:task.${task}.words`),
       href,
     }));
 }

@@ -4,7 +4,7 @@ import { toolsFor, type SubjectTool } from '#state/live-subjects/use-tools.ts';
 import { fullName } from '#text/name-label.ts';
 import { paths } from '#text/paths.ts';
 import type { Translate } from '#text/translator.ts';
-import type { PaletteEntry } from './palette-entries.ts';
+import { searchWords, type PaletteEntry } from './palette-entries.ts';
 import { wordsOf } from './palette-search.ts';
 
 /** Watching, requesting and tracing, without a subject yet. */
@@ -13,7 +13,7 @@ export function toolEntries(t: Translate, cluster: string, tools: readonly Subje
     id: `tool ${tool}`,
     text: t(`live-subjects:${tool}.entry`),
     detail: t('palette:kind.action'),
-    within: t(`live-subjects:${tool}.words`),
+    within: searchWords(t, `live-subjects:${tool}.entry`, `live-subjects:${tool}.words`),
     href: paths.liveSubject(cluster, { tool }),
   }));
 }
@@ -28,7 +28,10 @@ export function subjectToolEntries(
   const [subject = '', verb, ...others] = query.trim().split(/\s+/u).toReversed();
   if (others.length > 0 || !(verb === undefined ? looksLikeSubject(subject) : isSubject(subject))) return [];
   return toolsFor(tools, subject)
-    .filter((tool) => verb === undefined || wordsOf(t(`live-subjects:${tool}.words`)).includes(verb.toLowerCase()))
+    .filter(
+      (tool) =>
+        verb === undefined || wordsOf(searchWords(t, `live-subjects:${tool}.words`)).includes(verb.toLowerCase()),
+    )
     .map((tool) => ({
       id: `subject ${tool}`,
       text: t(`live-subjects:${tool}.entryFor`, { subject: fullName(subject) }),

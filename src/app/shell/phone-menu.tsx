@@ -2,8 +2,8 @@ import { Button } from '#ui/button.tsx';
 import { Dialog } from '#ui/dialog.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { NavList } from './navigation.tsx';
-import { SessionPanel } from './session-panel.tsx';
 import { useScreens } from './use-screens.ts';
+import { UserMenu } from './user-menu.tsx';
 
 export interface PhoneMenuProps {
   readonly cluster: string;
@@ -27,7 +27,7 @@ export function PhoneMenu({ cluster, onClose, onJump, onViews }: PhoneMenuProps)
       <div className="flex flex-col gap-4">
         <Button onClick={onJump}>{t('shell:jump')}</Button>
         <Button onClick={onViews}>{t('shell:views')}</Button>
-        <SessionPanel />
+        <UserMenu />
       </div>
     </Dialog>
   );

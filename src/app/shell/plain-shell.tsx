@@ -30,7 +30,11 @@ export function PlainShell({
       )}
       {head}
       <Banners controls={false} />
-      <main id="content" tabIndex={0} className="min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset">
+      <main
+        id="content"
+        tabIndex={0}
+        className="relative min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset"
+      >
         <Content />
       </main>
       {!isWall && (

@@ -1,3 +1,4 @@
+import { clsx } from 'clsx';
 import type { RoundModel } from '#domain/cluster/model/cluster-model.ts';
 import { countUnnamedServers } from '#domain/cluster/model/unnamed-servers.ts';
 import type { Undecodable } from '#domain/replies/observation.ts';
@@ -6,7 +7,8 @@ import { useStaleness } from '#state/engine/use-engine-state.ts';
 import { formatCount } from '#text/format.ts';
 import { literal, shorten } from '#text/literal.ts';
 import { formatList } from '#text/locale.ts';
-import { Chip } from '#ui/chip.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { toneText } from '#ui/tone.ts';
 import { Tooltip } from '#ui/tooltip.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
@@ -56,7 +58,10 @@ export function RespondingServers() {
         // The narrowest header has no room for both, and the connection's state already says that nothing is known.
         className={staleness === null ? 'inline-flex' : 'inline-flex max-[24rem]:hidden'}
       >
-        <Chip tone={tone}>
+        <span
+          className={clsx('flex h-7 items-center gap-1.5 px-1 whitespace-nowrap max-sm:type-small', toneText[tone])}
+        >
+          {tone !== 'ok' && <Mark tone={tone} size={10} />}
           <span className="text-text-2">
             {t('shell:responding', { have: formatCount(unknown ? null : have), of: expected })}
           </span>
@@ -69,7 +74,7 @@ export function RespondingServers() {
           )}
           {late.length > 0 && <span className="hidden sm:inline">{t('shell:late', { servers: late.length })}</span>}
           {unread.length > 0 && <span className="hidden sm:inline">{t('shell:unread', { count: unread.length })}</span>}
-        </Chip>
+        </span>
       </span>
     </Tooltip>
   );

@@ -32,9 +32,7 @@ type SubScreen =
   | 'replace'
   | 'rolling-restart'
   | 'restore'
-  | 'expected'
   | 'subject'
-  | 'failed'
   | 'access'
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
@@ -52,11 +50,8 @@ export function parseRoute(pathname: string): RouteInfo {
       // The new asset does not exist yet, so the screen goes under the list that will contain it.
       return { cluster, screen: oneOf(bucketScreens, first) ?? 'streams', rest: [], part: 'create' };
     case 'restore':
-    case 'expected':
     case 'subject':
       return { cluster, screen: 'streams', rest: [], part: screen };
-    case 'failed':
-      return { cluster, screen: 'consumers', rest: [], part: screen };
     case 'access':
       return { cluster, screen: 'accounts', rest: [], part: screen };
     case 'rolling-restart':

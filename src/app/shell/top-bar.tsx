@@ -2,6 +2,7 @@ import { useContextLabel } from '#state/service/served-cluster.ts';
 import { useTopBarExtra } from '#state/top-bar-extra.ts';
 import { Kbd } from '#ui/kbd.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { ClusterLabel } from '#widgets/cluster-label.tsx';
 import { LazyClusterSwitch } from '#app/clusters/lazy-parts.tsx';
 import { RunsButton } from '#app/runs/runs-button.tsx';
 import { Crumbs } from './crumbs.tsx';
@@ -9,7 +10,7 @@ import { Freshness } from './freshness.tsx';
 import { RespondingServers } from './responding-servers.tsx';
 
 const buttonClass =
-  'type-small hidden h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised sm:flex';
+  'hidden h-7 items-center gap-2 rounded-control px-2 text-text-2 hover:bg-raised hover:text-text sm:flex';
 
 /** Breadcrumbs, the responding servers, the saved views and the palette. Without a sidebar, also the cluster switch. */
 export function TopBar({ onJump, onViews }: { readonly onJump: () => void; readonly onViews: () => void }) {
@@ -24,21 +25,24 @@ export function TopBar({ onJump, onViews }: { readonly onJump: () => void; reado
           <LazyClusterSwitch isCompact />
         </div>
       )}
-      <header className="flex min-h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5 low:min-h-8">
+      <header className="flex min-h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-6 low:min-h-8">
+        {!hasOthers && (
+          <span className="flex empty:hidden md:hidden">
+            <ClusterLabel />
+          </span>
+        )}
         <Crumbs />
         <div className="ml-auto flex max-w-full shrink-0 flex-wrap items-center justify-end gap-x-2">
           {extra}
           <RunsButton />
-          <div className="md:hidden">
-            <Freshness />
-          </div>
+          <Freshness isBrief />
           <RespondingServers />
           <button type="button" onClick={onViews} aria-haspopup="dialog" className={buttonClass}>
             {t('shell:views')}
           </button>
           <button type="button" onClick={onJump} aria-keyshortcuts="Control+K Meta+K" className={buttonClass}>
             {t('shell:jump')}
-            <Kbd className="border-0">{apple ? '⌘ K' : 'Ctrl K'}</Kbd>
+            <Kbd>{apple ? '⌘ K' : 'Ctrl K'}</Kbd>
           </button>
         </div>
       </header>

@@ -15,8 +15,8 @@ import { useRights } from '#state/sign-in/use-person.ts';
 import { useSavedViews, viewHref } from '#state/stored/saved-views.ts';
 import { literal } from '#text/literal.ts';
 import { paths } from '#text/paths.ts';
-import type { Translate } from '#text/translator.ts';
-import { useTranslation } from '#ui/translate.ts';
+import type { MessageKey, Translate } from '#text/translator.ts';
+import { inEnglish, useTranslation } from '#ui/translate.ts';
 import { useSteps } from '#ui/use-steps.ts';
 import { useHasOneAccount } from '#widgets/one-account.ts';
 import { useClusterEntries } from '#app/clusters/use-cluster-entries.ts';
@@ -26,6 +26,7 @@ import {
   bucketEntries,
   consumerEntry,
   screenEntries,
+  searchWords,
   serverEntry,
   streamEntry,
   subjectEntry,
@@ -69,9 +70,7 @@ export function usePaletteIndex(
     const href = ({ name }: ServerModel) => paths.maintenance(cluster, name);
     return {
       entries: servers.map(entryOf),
-      actions: [
-        { ...action(t('maintenance:link'), rows, rows.map(entryOf), href), words: t('palette:words.maintenance') },
-      ],
+      actions: [action(t, ['maintenance:link', 'palette:words.maintenance'], rows, rows.map(entryOf), href)],
     };
   }, [t, cluster, servers, flows]);
 
@@ -82,12 +81,13 @@ export function usePaletteIndex(
     const offered = streamActions.filter(
       ({ id, need }) => flows.StreamActions && rights !== null && need(rights) && !ofSomeStates.includes(id),
     );
-    const actions: PaletteAction[] = offered.map(({ id, label }) => ({
-      ...action(t(label), rows, targets, (stream) => streamActionHref(cluster, stream, id)),
-      words: id === 'remove-peer' ? t('palette:words.removePeer') : '',
-    }));
+    const actions: PaletteAction[] = offered.map(({ id, label }) =>
+      action(t, id === 'remove-peer' ? [label, 'palette:words.removePeer'] : [label], rows, targets, (stream) =>
+        streamActionHref(cluster, stream, id),
+      ),
+    );
     if (flows.CreateConsumer)
-      actions.push(action(t('streams:createConsumer'), rows, targets, (one) => paths.createConsumer(cluster, one)));
+      actions.push(action(t, ['streams:createConsumer'], rows, targets, (one) => paths.createConsumer(cluster, one)));
     return {
       entries: [...targets, ...rows.flatMap((stream) => bucketEntries(t, cluster, stream, mayOpen, hasOneAccount))],
       actions,
@@ -100,7 +100,7 @@ export function usePaletteIndex(
     const actions = consumerActions
       .filter(({ need }) => flows.ConsumerControls && rights !== null && need(rights))
       .map(({ id, label }) =>
-        action(t(label), rows, entries, ({ stream, name }) =>
+        action(t, [label], rows, entries, ({ stream, name }) =>
           consumerActionHref(cluster, streamPlace(stream), name, id),
         ),
       );
@@ -167,15 +167,17 @@ function useInOrder<Row extends { readonly name: string }>(rows: readonly Row[])
   );
 }
 
-/** `targets` has an entry for each row. */
+/** `names`: its label, then its synonyms. `targets` has an entry for each row. */
 function action<Row>(
-  label: string,
+  t: Translate,
+  names: readonly [MessageKey, ...MessageKey[]],
   rows: readonly Row[],
   targets: readonly PaletteEntry[],
   href: (row: Row) => string,
 ): PaletteAction {
   return {
-    label,
+    label: t(names[0]),
+    words: searchWords(t, ...names),
     targets,
     href: (index) => {
       const row = rows[index];
@@ -188,14 +190,20 @@ function action<Row>(
 /** The actions that have no target yet. */
 function creations(t: Translate, cluster: string, flows: Flows): readonly PaletteEntry[] {
   const all = [
-    [flows.CreateStream, t('streams:create'), paths.createStream(cluster)],
-    [flows.CreateBucket, t('bucket-list:keyValue.create'), paths.createBucket(cluster, 'keyValue')],
-    [flows.CreateBucket, t('bucket-list:objects.create'), paths.createBucket(cluster, 'objects')],
-    [flows.RestoreStream, t('streams:restore'), paths.restore(cluster)],
-    [flows.MaintenanceScreen, t('maintenance:restart.link'), paths.rollingRestart(cluster)],
-    [flows.FleetActions, t('spread:open'), paths.servers(cluster, { open: 'spread' })],
+    [flows.CreateStream, 'streams:create', paths.createStream(cluster)],
+    [flows.CreateBucket, 'bucket-list:keyValue.create', paths.createBucket(cluster, 'keyValue')],
+    [flows.CreateBucket, 'bucket-list:objects.create', paths.createBucket(cluster, 'objects')],
+    [flows.RestoreStream, 'streams:restore', paths.restore(cluster)],
+    [flows.MaintenanceScreen, 'maintenance:restart.link', paths.rollingRestart(cluster)],
+    [flows.FleetActions, 'spread:open', paths.servers(cluster, { open: 'spread' })],
   ] as const;
   return all
     .filter(([flow]) => flow !== undefined)
-    .map(([, text, href]) => ({ id: href, text, detail: t('palette:kind.action'), href }));
+    .map(([, name, href]) => ({
+      id: href,
+      text: t(name),
+      within: inEnglish(name),
+      detail: t('palette:kind.action'),
+      href,
+    }));
 }

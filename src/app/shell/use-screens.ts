@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useFrame } from '#state/frame.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
 import { useHasProvider, useTenant } from '#state/sign-in/use-tenant.ts';
 import { useHasStreaming, useOffersStreaming } from '#state/stored/streaming-systems.ts';
 import { useTranslation } from '#ui/translate.ts';
@@ -28,6 +29,7 @@ export function useScreens(): OfferedScreens {
   const hasHost = useFrame() !== null;
   const offersStreaming = useOffersStreaming();
   const hasStreaming = useHasStreaming();
+  const hasExpected = useMay('watch:expectedAssets');
   return useMemo(() => {
     // A wall's preview is a frame, which cannot be nested.
     const omitted = isTenant
@@ -38,7 +40,8 @@ export function useScreens(): OfferedScreens {
     const isOffered = ({ screen }: Destination) =>
       screen === 'streaming' ? offersStreaming : !omitted.includes(screen);
     // Few have NATS Streaming. The palette finds its page all the same, so that an address can be typed.
-    const isListed = (item: NavItem) => isOffered(item) && (item.screen !== 'streaming' || hasStreaming);
+    const isListed = (item: NavItem) =>
+      isOffered(item) && (item.screen !== 'streaming' || hasStreaming) && (item.screen !== 'expected' || hasExpected);
     const groups = navGroups.map((group) => group.filter(isListed));
     return {
       groups,
@@ -46,5 +49,5 @@ export function useScreens(): OfferedScreens {
       destinations: destinations.filter(isOffered),
       nameOf: (screen) => t(`shell:nav.${isTenant && screen === 'accounts' ? 'account' : screen}`),
     };
-  }, [t, isTenant, hasProvider, hasHost, offersStreaming, hasStreaming]);
+  }, [t, isTenant, hasProvider, hasHost, offersStreaming, hasStreaming, hasExpected]);
 }

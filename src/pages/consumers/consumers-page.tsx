@@ -7,7 +7,7 @@ import { useCluster } from '#state/cluster/use-rows.ts';
 import { useConsumerList } from '#state/cluster/use-trends.ts';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
 import { paths } from '#text/paths.ts';
-import { Button, ButtonLink } from '#ui/button.tsx';
+import { Button } from '#ui/button.tsx';
 import { Chip } from '#ui/chip.tsx';
 import { sortOf, sortText } from '#ui/data-table/column.ts';
 import { DataTable } from '#ui/data-table/data-table.tsx';
@@ -93,7 +93,6 @@ export function ConsumersPage() {
             ]}
             onValue={(value) => set({ state: value })}
           />
-          <ButtonLink href={paths.failed(key, { account })}>{t('failures:title')}</ButtonLink>
         </>
       }
     >

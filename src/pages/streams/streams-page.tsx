@@ -9,7 +9,6 @@ import { useStreamList } from '#state/cluster/use-streams.ts';
 import { useSubjectRoute } from '#state/cluster/use-subject-route.ts';
 import { useRowTrends } from '#state/cluster/use-trends.ts';
 import { useFlows } from '#state/flows.tsx';
-import { useMay } from '#state/sign-in/use-person.ts';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
 import { literal } from '#text/literal.ts';
 import { formatList } from '#text/locale.ts';
@@ -41,7 +40,6 @@ const search = v.object({
 /** Lists the streams of all accounts. */
 export function StreamsPage() {
   const { t } = useTranslation();
-  const hasExpected = useMay('watch:expectedAssets');
   const key = useClusterKey();
   const cluster = useCluster();
   const { BulkActions, CreateStream, RestoreStream } = useFlows();
@@ -83,16 +81,8 @@ export function StreamsPage() {
       lead={
         <>
           <span>{streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}</span>
-          {streams.loaded && isReading && <MoreLoading />}
-          {hasExpected && (
-            <>
-              {' · '}
-              <a href={paths.expected(key)} className="underline">
-                {t('expected:title')}
-              </a>
-            </>
-          )}{' '}
-          <PartialChip cluster={cluster} of={['placement']} /> <PeriodChip cluster={cluster} of="streams" />
+          {streams.loaded && isReading && <MoreLoading />} <PartialChip cluster={cluster} of={['placement']} />{' '}
+          <PeriodChip cluster={cluster} of="streams" />
         </>
       }
       actions={

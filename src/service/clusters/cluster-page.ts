@@ -36,15 +36,16 @@ export function greetPage(
   cluster: OpenCluster,
   person: Person,
 ): ClusterPage | null {
-  const { id, label } = cluster;
+  const { id, label, colouredLabel } = cluster;
   const { build, entry } = cluster.holder.engine;
   const tenant = person.account === undefined ? undefined : tenantOf(cluster.holder, person.account);
   if (tenant === null) {
     line.close(1013, 'too many accounts have pages open');
     return null;
   }
+  const tag = { id, label, ...(tenant === undefined && { colouredLabel }) };
   // As JSON, so that a page of any build can read it and offer a reload.
-  const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: { id, label } };
+  const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: tag };
   line.send(JSON.stringify(hello), 'plain');
   return pageBuild === build ? new ClusterPage(line, cluster, person, tenant) : null;
 }

@@ -124,6 +124,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   return {
     id,
     label,
+    colouredLabel: setup.labels?.find(({ cluster }) => cluster === setup.label),
     holder,
     terminal,
     webhook,

@@ -80,6 +80,9 @@ export function readClusters(
     const config = configs.findLast((one) => one.label === label) ?? configs.findLast((one) => one.label === null);
     const settings = readSettings(config?.value, warn);
     if (!settings.ok) return settings;
+    for (const { cluster } of settings.value.labels ?? [])
+      if (!labels.includes(cluster))
+        warn(`"labels" in --config names "${cluster}", which is none of these clusters: ${labels.join(', ')}.`);
     const monitors = readMonitors(flags, labels, label);
     if (!monitors.ok) return monitors;
     const sources = { target, hasUser: !isMonitorAlone(flags, env), monitors: monitors.value };

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ConnectRequest } from '#contract/features/sign-in.ts';
 import type { ConnectProblem, OpError } from '#domain/session/access/errors.ts';
 import { confirmInterrupt } from '#state/actions/work-in-progress.ts';
+import { signedInUrls } from '#state/coloured-label.ts';
 import { useEngine } from '#state/engine/engine-context.tsx';
 
 type Attempt =
@@ -27,7 +28,9 @@ export function useConnect(): Connect {
     connect: async (request) => {
       if (!(await confirmInterrupt())) return attempt;
       setAttempt({ kind: 'connecting' });
+      signedInUrls.setState([], true);
       const answer = await engine.request('connect', request);
+      if (answer.ok) signedInUrls.setState(request.urls, true);
       const outcome: Attempt = answer.ok
         ? { kind: 'connected' }
         : { kind: 'failed', problem: problemOf(answer.error, request.urls[0] ?? null) };
@@ -37,6 +40,7 @@ export function useConnect(): Connect {
     disconnect: async () => {
       if (!(await confirmInterrupt())) return;
       await engine.request('disconnect', null);
+      signedInUrls.setState([], true);
       setAttempt({ kind: 'idle' });
     },
   };

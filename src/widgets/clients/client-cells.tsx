@@ -22,7 +22,7 @@ export function ClientName({ row, view }: { readonly row: ClientRow; readonly vi
   // A leaf node reports its own end of the connection without a name.
   const nameless = isApplication(row) ? 'unnamed' : isLeafNode(client) ? 'toHub' : 'unnamedConnection';
   // The names of applications line up, whether or not something precedes them.
-  const indent = place === 'child' ? 'pl-8' : view === 'applications' && place === 'single' && slow === 0 && 'pl-5';
+  const indent = place === 'child' ? 'pl-8' : view === 'applications' && place === 'single' && slow === 0 && '@xl:pl-5';
   return (
     <span className={clsx('flex items-center gap-1.5', indent)}>
       {isApplication(row) && (

@@ -4,6 +4,7 @@ import { defaults, mayHideAudit, readConfig, type InstallationConfig } from './c
 
 const whole: InstallationConfig = {
   servers: [{ name: 'Production', urls: ['wss://nats.example.com'] }],
+  labels: [{ cluster: 'Production', text: 'Live', colour: 'pink' }],
   accountPrefix: 'js.{account}',
   audit: { subject: 'audit.{user}', policy: 'required' },
   allowWriting: true,
@@ -88,6 +89,8 @@ describe('config.json', () => {
     ['servers', [{ name: 'a', urls: [] }], 'wrong', 'servers.0.urls'],
     ['servers', [{ urls: ['ws://a'] }], 'missing', 'servers.0.name'],
     ['servers', 'ws://a', 'wrong', 'servers'],
+    ['labels', [{ cluster: 'a', text: 'Live', colour: 'red' }], 'wrong', 'labels.0.colour'],
+    ['labels', [{ cluster: 'a', text: ' ' }], 'wrong', 'labels.0.text'],
     ['accountPrefix', 3, 'wrong', 'accountPrefix'],
     ['audit', 'required', 'wrong', 'audit'],
     ['audit', null, 'wrong', 'audit'],

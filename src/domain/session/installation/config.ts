@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { AuditPolicy, AuditTarget } from './audit-target.ts';
+import { labelEntry, type ColouredLabel } from './cluster-label.ts';
 import type { ConfigFault, ConfigFieldFault } from './config-fault.ts';
 import { parseConfig } from './config-text.ts';
 import { embedSetting } from './embed-setting.ts';
@@ -13,6 +14,7 @@ import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } fr
 export interface InstallationConfig {
   /** Clusters offered on the connect screen. Never includes credentials. */
   readonly servers: readonly { readonly name: string; readonly urls: readonly string[] }[];
+  readonly labels: readonly ColouredLabel[];
   /** The prefix pattern under which the system account imports an account's `$JS.API.>`. */
   readonly accountPrefix: string;
   /** Where actions are recorded besides the browser: a subject captured by a stream in an audit account. */
@@ -36,6 +38,7 @@ export interface ParsedInstallationConfig {
 
 export const defaults: InstallationConfig = {
   servers: [],
+  labels: [],
   accountPrefix: '{account}.$JS.API',
   audit: null,
   allowWriting: false,
@@ -86,6 +89,7 @@ export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
       v.array(server),
       itemsOf(file['servers']).filter((one) => v.is(server, one)),
     ),
+    labels: setting('labels', v.array(labelEntry), defaults.labels),
     accountPrefix: setting('accountPrefix', v.string(), defaults.accountPrefix),
     audit: setting<AuditTarget | null>('audit', audit, defaults.audit),
     allowWriting: setting('allowWriting', v.boolean(), defaults.allowWriting),
@@ -134,6 +138,7 @@ function unknownFields(file: JsonFields): readonly ConfigFieldFault[] {
     ['pollBudget.', file['pollBudget'], pollBudgetSetting.entries],
     ['embed.', file['embed'], embedSetting.entries],
     ...items('servers', server.entries),
+    ...items('labels', labelEntry.entries),
     ...items('streaming', streamingEntry.entries),
   ];
   return parts.flatMap(([path, part, known]) =>

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { ColouredLabel } from './cluster-label.ts';
 
 /** Which of the service's clusters a page is connected to. */
 export interface ClusterTag {
@@ -6,6 +7,8 @@ export interface ClusterTag {
   readonly id: string;
   /** Tells it from the service's other clusters, whose names may be the same. `null`: there are no others. */
   readonly label: string | null;
+  /** From `config.json`. A tenant does not get it. */
+  readonly colouredLabel?: ColouredLabel | undefined;
 }
 
 /** Marks the 404 for a cluster that the service does not have. Some proxies send a 404 while the service is down. */

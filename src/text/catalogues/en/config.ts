@@ -23,6 +23,7 @@ export default {
     '"{{field}}" is not a known field. If you meant "audit", use that name at the top level. Otherwise, remove it.',
   form: {
     servers: '"servers" must be a list such as [{ "name": "Production", "urls": ["wss://nats.example.com"] }].',
+    labels: 'A label has a "cluster", a "text" and a "colour": violet, pink, blue, green or grey.',
     accountPrefix: 'The value must be a string such as "{account}.$JS.API".',
     audit:
       '"audit" must be an object such as { "policy": "required" }. The policy can also be "best-effort" or "off", and "subject" is optional.',

@@ -28,7 +28,7 @@ export default {
     crit: 'Outage or critical problem',
     unknown: 'State unknown',
   },
-  cluster: 'Cluster',
+  userMenu: 'User menu',
   language: 'Language',
   languageFailed: 'Could not load that language. Reload the page to try again.',
   nav: {

@@ -20,6 +20,7 @@ export default {
   maybeAudit: '“{{field}}”是未知字段。如果本意是“audit”，请改用该名称并放在顶层；否则请将其删除。',
   form: {
     servers: '“servers”必须是列表，例如 [{ "name": "Production", "urls": ["wss://nats.example.com"] }]。',
+    labels: '标签包含“cluster”、“text”和“colour”：violet、pink、blue、green 或 grey。',
     accountPrefix: '该值必须是字符串，例如 "{account}.$JS.API"。',
     audit:
       '“audit”必须是对象，例如 { "policy": "required" }。“policy”也可以是 "best-effort" 或 "off"，“subject”为可选项。',

@@ -25,7 +25,7 @@ export default {
     crit: '服务中断或严重问题',
     unknown: '状态未知',
   },
-  cluster: '集群',
+  userMenu: '用户菜单',
   language: '语言',
   languageFailed: '无法加载该语言。请重新加载页面后重试。',
   nav: {
