@@ -20,9 +20,10 @@ export const withoutArgumentReaders = (): Plugin => ({
           const name = code.slice(callee.start, callee.end);
           if (builders.test(name)) edits.push({ start, end: start, text: '/* @__PURE__ */ ' });
           if (name !== 'operation' || rule?.type !== 'ObjectExpression') return;
+          // Having `args` is what tells an operation from a topic.
           for (const one of rule.properties)
             if (one.type === 'Property' && one.key.type === 'Identifier' && ofService.has(one.key.name))
-              edits.push({ start: one.start, end: one.end, text: '...{}' });
+              edits.push({ start: one.start, end: one.end, text: one.key.name === 'args' ? 'args: null' : '...{}' });
         },
       }).visit(parseSync(id, code).program);
       const lean = edits
