@@ -22,7 +22,7 @@ const originsRule =
 export interface ClusterConfig {
   readonly settings: InstallationSettings;
   readonly frameOrigins: readonly string[];
-  readonly labels?: InstallationConfig['labels'];
+  readonly labels?: InstallationConfig['labels'] | undefined;
 }
 
 /** Reads `config.json`. A file with errors is refused, because it may require an audit record. */

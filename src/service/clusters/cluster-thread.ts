@@ -15,7 +15,7 @@ import { serveCalls } from './serve-calls.ts';
 const diskCheck: DurationMs = 1000;
 
 /** What a cluster's thread is started with. */
-export interface ThreadSetup extends Pick<ClusterSetup, 'id' | 'label' | 'settings'> {
+export interface ThreadSetup extends Pick<ClusterSetup, 'id' | 'label' | 'settings' | 'labels'> {
   readonly flags: ServiceFlags;
   readonly build: string;
   readonly contentTotal: ContentTotal;
@@ -53,7 +53,7 @@ export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
 }
 
 /** These read their files at each use, so they cannot be handed over. The service has already checked them. */
-function readAgain({ flags, id, label, settings }: ThreadSetup) {
+function readAgain({ flags, id, label, settings, labels }: ThreadSetup) {
   // The settings may have come from a pipe.
   const others = { ...flags, config: [] };
   const quiet = () => undefined;
@@ -63,5 +63,5 @@ function readAgain({ flags, id, label, settings }: ThreadSetup) {
   if (!webhook.ok) throw new Error(webhook.error.problem);
   const cluster = clusters.value.find((one) => one.label === label);
   invariant(cluster !== undefined, 'the same options name the same clusters');
-  return { cluster: { ...cluster, id, settings }, webhook: webhook.value };
+  return { cluster: { ...cluster, id, settings, labels }, webhook: webhook.value };
 }

@@ -26,8 +26,17 @@ export function runCluster(
     serveCalls(port2, () => openCluster(cluster, { ...deps, build, webhook, contentTotal }));
     return { port: port1, broken: new Promise(() => undefined), end: () => port1.close() };
   }
-  const { id, label, settings } = cluster;
-  const workerData: ThreadSetup = { id, label, settings, flags, build, contentTotal, stateFolder: deps.state.path };
+  const { id, label, settings, labels } = cluster;
+  const workerData: ThreadSetup = {
+    id,
+    label,
+    settings,
+    labels,
+    flags,
+    build,
+    contentTotal,
+    stateFolder: deps.state.path,
+  };
   const thread = new Worker(script, { workerData, name: id });
   const broken = new Promise<StartFailure>((resolve) => {
     thread.on('error', (error) => resolve(explain(label, error)));
