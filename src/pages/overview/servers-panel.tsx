@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { ClusterRow } from '#contract/features/cluster.ts';
+import { isDegraded } from '#domain/cluster/diagnosis/incident.ts';
 import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import type { TimeRange } from '#domain/cluster/trends/trend.ts';
 import type { TopicListing } from '#state/engine/row-store.ts';
@@ -54,7 +55,9 @@ export function ServersPanel({ cluster, servers: { rows, loaded }, range }: Serv
     >
       {!loaded && <Skeleton label={t('model:loading')} lines={5} />}
       {loaded && !hasServers && <EmptyState title={t('servers:none')} />}
-      {hasServers && view === 'picture' && <ClusterPicture servers={rows} metas={metas} />}
+      {hasServers && view === 'picture' && (
+        <ClusterPicture servers={rows} metas={metas} hasIncidents={isDegraded(cluster.problems)} />
+      )}
       {hasServers && view === 'table' && (
         <>
           {metas.map((meta) => (

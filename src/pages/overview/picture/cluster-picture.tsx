@@ -16,6 +16,8 @@ import { CompactServerCard, PeerCard, ServerCard, type CardStyle } from './serve
 interface ClusterPictureProps {
   readonly servers: readonly ServerModel[];
   readonly metas: readonly MetaGroup[];
+  /** Their list takes some of the height. */
+  readonly hasIncidents: boolean;
 }
 
 /** With more servers, full cards would not fit on a laptop's screen. */
@@ -30,12 +32,13 @@ const few = 5;
 const maxCompactRows = 9;
 
 /** Every server in its zone, hanging from a line that stands for its meta group. */
-export function ClusterPicture({ servers, metas }: ClusterPictureProps) {
+export function ClusterPicture({ servers, metas, hasIncidents }: ClusterPictureProps) {
   const { t } = useTranslation();
   const groups = useMemo(() => placeServers(servers, metas), [servers, metas]);
   const lags = new Map(useServerLag().rows.map((lag) => [lag.server, lag]));
   const isCompact = servers.length > maxFullCards;
-  const style = { isCompact, perSquare: replicasPerSquare(servers, maxSquares), hasMetas: metas.length > 0 };
+  const isDense = hasIncidents && servers.length > 2 * maxFullCards;
+  const style = { isCompact, isDense, perSquare: replicasPerSquare(servers, maxSquares), hasMetas: metas.length > 0 };
   return (
     <div data-testid="cluster-picture" className="flex flex-col gap-2 px-2">
       {groups.map(({ meta, zones }) => (

@@ -26,6 +26,8 @@ export interface CardStyle {
   readonly perSquare: number;
   /** Each card has two lines and is a single link: there are many servers, or these are leaf nodes beside a hub. */
   readonly isCompact: boolean;
+  /** A compact card has its second line only if something is wrong. */
+  readonly isDense: boolean;
   readonly hasMetas: boolean;
 }
 
@@ -131,7 +133,9 @@ export function CompactServerCard({ placed, lag, style }: ServerCardProps) {
       </span>
       <span className="type-small block wrap-anywhere">
         {isUnremarkable(presence) ? (
-          <span className={trouble ? inkOf(trouble) : 'text-text-2'}>{trouble?.text ?? holdingsText(t, server)}</span>
+          <span className={trouble ? inkOf(trouble) : 'text-text-2'}>
+            {trouble?.text ?? (!style.isDense && holdingsText(t, server))}
+          </span>
         ) : (
           <span className={presenceTextClass(presence)}>
             <PresenceLabel presence={presence} />
