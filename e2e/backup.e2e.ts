@@ -83,12 +83,13 @@ test('a stream is backed up to a file and restored; stopping either leaves nothi
   await expect(restore.getByTestId('restore-holds')).toContainText('49');
   // An existing stream is never overwritten.
   const send = restore.getByRole('button', { name: 'Restore SHELF' });
-  await expect(send).toHaveAttribute('aria-disabled', 'true', { timeout: 15_000 });
+  await expect(restore.getByTestId('plan-answer')).toHaveAttribute('data-state', 'refused');
+  await expect(send).toHaveCount(0);
   await expectCleanAtRest(page);
 
   await manager.streams.delete('SHELF');
-  // Enabled only once the servers have been up for a while: until then they would delete the restored consumers.
-  await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
+  // Offered only once the servers have been up for a while: until then they would delete the restored consumers.
+  await expect(send).toBeEnabled({ timeout: 60_000 });
   await send.click();
   const progress = page.getByTestId('restore-state');
   await expect(progress).toContainText('Sending…', { timeout: 30_000 });

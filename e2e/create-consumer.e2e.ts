@@ -60,8 +60,9 @@ test('a pull consumer is previewed, created by keyboard, verified and edited', {
   await expect(page).toHaveURL(/\/consumers\/worker\/fetch$/);
   await page.getByTestId('wizard-created').getByRole('link', { name: 'Open consumer worker' }).press('Enter');
   await page.getByRole('link', { name: 'Edit…' }).press('Enter');
-  await expect(field(page, 'Durable name')).toBeDisabled();
-  await expect(page.getByRole('radio', { name: /^By start sequence/ })).toBeDisabled();
+  await page.getByText(/settings cannot be changed$/).press('Enter');
+  await expect(page.getByTestId('wizard-locked').getByText('By start sequence')).toBeVisible();
+  await expect(field(page, 'Durable name')).toHaveCount(0);
   await field(page, 'Maximum deliveries').fill('9');
   await page.getByRole('link', { name: '2 Review' }).press('Enter');
   await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveCount(1);

@@ -88,7 +88,8 @@ test(
 
     // One field changes; all others are sent back unchanged.
     await page.getByRole('link', { name: 'Edit…' }).press('Enter');
-    await expect(field(page, 'Name')).toBeDisabled();
+    await expect(page.getByTestId('wizard-locked')).toContainText('KEYS');
+    await expect(field(page, 'Name')).toHaveCount(0);
     await expect(outcome(page)).toHaveCount(0);
     await field(page, 'Maximum age').fill('1h');
     await page.getByRole('link', { name: '2 Review' }).press('Enter');

@@ -87,13 +87,14 @@ test('sealing keeps changes made elsewhere during the review', async ({ page }) 
   await goTo(page, 'streams/APP/SEALED');
   await chooseAction(page, 'Seal…');
   const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('heading', { name: 'Seal stream: SEALED' })).toBeVisible();
   await expect(dialog).toContainText('"sealed.a"');
   await changeElsewhere('SEALED', { subjects: ['sealed.a', 'sealed.b'] });
   // The list of changes may show it first. The confirmation is cleared when the request follows.
   await dialog.getByText('Request and CLI command').press('Enter');
   await expect(dialog.getByLabel(/request/i).filter({ hasText: '"sealed.b"' })).toBeVisible();
   await dialog.getByLabel('Confirmation').fill('SEALED');
-  await pressEnter(dialog.getByRole('button', { name: 'Apply to SEALED' }));
+  await pressEnter(dialog.getByRole('button', { name: 'Seal SEALED' }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await told('SEALED')).toMatchObject({ subjects: ['sealed.a', 'sealed.b'], sealed: true });
 });

@@ -43,7 +43,7 @@ test.describe('actions on a single server', { tag: '@verify' }, () => {
     const row = page.getByTestId('client-row').filter({ hasText: 'idle <b>one</b>' });
     await row.getByRole('button', { name: 'Ask to reconnect…' }).click({ timeout: 20_000 });
     const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('The server does not close the connection');
+    await expect(dialog).toContainText('its connection stays open');
     await expectClean(page);
     const cid = await idle.cid();
     await dialog.getByRole('button', { name: `Ask #${String(cid)} to reconnect` }).click();

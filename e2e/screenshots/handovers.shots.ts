@@ -85,7 +85,7 @@ test('a stream is converted, and a mirror takes over from a site that fails', as
   await expect(dialog).toContainText('Choose another name');
   await dialog.getByLabel('Storage').selectOption('File');
   await expect(plan).toHaveAttribute('data-state', 'ready');
-  await expect(plan).toContainText('billing');
+  await expect(plan).toContainText('ledger');
   await save(page, 'convert');
   await dialog.getByLabel('Confirmation').fill('INVOICES');
   await dialog.getByRole('button', { name: 'Convert', exact: true }).click();

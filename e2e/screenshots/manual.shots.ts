@@ -95,7 +95,7 @@ test('the actions of the walk-through, and a damaged replica', async ({ page }) 
   await save(page, 'replicas-differ');
   await page.getByRole('button', { name: 'Repair…' }).first().click();
   await expect(dialog).toContainText('The intact replicas stay.');
-  await expect(dialog).toContainText('Pre-flight checks');
+  await expect(dialog).toContainText('checks passed');
   await save(page, 'repair');
 });
 

@@ -1,59 +1,58 @@
 import type { AssetEffect } from '#domain/actions/commands/asset-commands.ts';
-import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import type { Command, Effect, Plan } from '#domain/actions/commands/command.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import type { ConfigChange, ConfigProblem } from '#domain/config/schema/compare-config.ts';
-import { formatBytes, formatCount, formatDuration, unknownText } from '#text/format.ts';
+import { formatBytes, formatCount, formatDuration } from '#text/format.ts';
 import { literal, shorten } from '#text/literal.ts';
 import { formatExact, formatMoment } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';
-import type { Translate } from '#ui/translate.ts';
-import type { Consequences } from './consequences.ts';
 import { nameList } from '#text/name-list.ts';
+import type { Translate } from '#ui/translate.ts';
+import { narrowingOf, type Dependents } from './plan/dependents.ts';
+import type { PlanText } from './plan/plan-text.ts';
 
-/** Maximum names, fields or changes listed; the rest are counted. */
-const maxItemsShown = 12;
+/** Maximum names listed in a risk, and in the answer to a question; the rest are counted. */
+const [maxAtRisk, maxNamesShown] = [12, 5];
 /** Maximum characters shown of one value. */
 const maxValueLength = 120;
 
-type EffectOf<Kind extends AssetEffect['kind']> = Extract<AssetEffect, { readonly kind: Kind }>;
+type EffectOf<Kind extends Effect['kind']> = Extract<Effect, { readonly kind: Kind }>;
 
 /** Describes the effect of a stream or consumer command. */
-export function describeAssetEffect(t: Translate, { command, removes }: Plan, effect: AssetEffect): Consequences {
+export function describeAssetEffect(
+  t: Translate,
+  { command, removes }: Plan,
+  effect: AssetEffect,
+  dependents: Dependents,
+): PlanText {
   switch (effect.kind) {
     case 'streamComes':
       return {
-        change: [
-          ...describeProblems(t, effect.problems),
-          ...(effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : []),
-          ...(effect.candidates.length > 0
-            ? [t('effects:streamPlaced', { candidates: nameList(t, effect.candidates, maxItemsShown) })]
-            : []),
-        ],
+        changes: effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : [],
+        risks: describeProblems(t, effect.problems),
+        details:
+          effect.candidates.length > 0
+            ? [t('effects:streamPlaced', { candidates: nameList(t, effect.candidates, maxAtRisk) })]
+            : [],
       };
     case 'streamChanges':
-      return describeStreamUpdate(t, effect);
+      return describeStreamUpdate(t, effect, dependents);
     case 'messagesGo':
-      return { lost: describePurge(t, effect, removes) };
+      return describePurge(t, effect, removes, dependents);
     case 'messageGoes':
-      return { lost: describeMessageDelete(t, command, effect) };
+      return describeMessageDelete(t, command, effect);
     case 'consumerComes':
-      return { change: [...describeProblems(t, effect.problems), t('effects:consumerCreate')] };
+      return { changes: [t('effects:consumerCreate')], risks: describeProblems(t, effect.problems) };
     case 'consumerChanges':
-      return {
-        change: [
-          ...describeProblems(t, effect.problems),
-          ...describeChanges(t, effect.changes),
-          t('effects:consumerUpdate'),
-        ],
-      };
+      return { ...describeChanges(t, effect), clients: [t('effects:consumerUpdate')] };
     case 'consumerGoes':
-      return { lost: describeConsumerDelete(t, effect, removes) };
+      return describeConsumerDelete(t, effect, removes);
     case 'consumerPauses':
-      return { change: describePause(t, command, effect) };
+      return describePause(t, command, effect);
     case 'consumerResets':
-      return { change: describeReset(t, effect) };
+      return describeReset(t, effect);
     case 'consumerUnpins':
-      return { change: describeUnpin(t, command, effect) };
+      return describeUnpin(t, command, effect);
   }
 }
 
@@ -62,116 +61,173 @@ function describeProblems(t: Translate, problems: readonly ConfigProblem[]): rea
   const fields = [...new Set(problems.map(({ field }) => field))].filter((field) => field !== '');
   return fields.length === 0
     ? [t('effects:notJson')]
-    : [t('effects:problems', { fields: nameList(t, fields, maxItemsShown) })];
+    : [t('effects:problems', { fields: nameList(t, fields, maxAtRisk) })];
 }
 
-function describeChanges(t: Translate, changes: readonly ConfigChange[]): readonly string[] {
-  const rest = changes.length - maxItemsShown;
+function describeChanges(
+  t: Translate,
+  { changes, problems }: { readonly changes: readonly ConfigChange[]; readonly problems: readonly ConfigProblem[] },
+) {
   const finals = changes.filter(({ isFinal }) => isFinal).map(({ field }) => field);
-  return [
-    ...changes.slice(0, maxItemsShown).map((change) => changeText(t, change)),
-    ...(rest > 0 ? [t('effects:moreChanges', { count: rest })] : []),
-    ...(finals.length > 0 ? [t('effects:final', { fields: nameList(t, finals, maxItemsShown) })] : []),
-  ];
-}
-
-function changeText(t: Translate, { field, before, after }: ConfigChange): string {
-  const value = (text: string | null) => literal(shorten(text ?? unknownText, maxValueLength));
-  const values = { field: literal(field), before: value(before), after: value(after) };
-  if (before === null) return t('effects:changeFromDefault', values);
-  return t(after === null ? 'effects:changeToDefault' : 'effects:change', values);
-}
-
-function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): Consequences {
   return {
-    risk: effect.seals ? [t('effects:sealed')] : [],
-    change: [
-      ...describeProblems(t, effect.problems),
-      ...describeChanges(t, effect.changes),
-      ...(effect.moves ? [t('effects:moves')] : []),
+    changes: changes.length > 0 ? [t('effects:settings', { count: changes.length })] : [],
+    risks: [
+      ...describeProblems(t, problems),
+      ...(finals.length > 0 ? [t('effects:final', { fields: nameList(t, finals, maxAtRisk) })] : []),
     ],
   };
 }
 
-function describePurge(t: Translate, effect: EffectOf<'messagesGo'>, removes: Removal | undefined): readonly string[] {
-  const { before, consumers } = effect;
-  if (before === null) return [];
-  const of = formatCount(before.messages);
-  const { atLeast, atMost } = removes ?? { atLeast: 0, atMost: 0 };
-  return [
-    t(atLeast === atMost ? 'effects:purge' : 'effects:purgeAtMost', { count: atMost ?? before.messages, of }),
-    t('effects:purgeThen'),
-    ...(consumers === null || consumers === 0 ? [] : [t('effects:purgeConsumers', { count: consumers })]),
-  ];
+/** Names the mirrors and sources that will get no more messages. */
+export function describeCutOff(t: Translate, copies: readonly string[]): readonly string[] {
+  return copies.length > 0
+    ? [t('effects:cutOff', { count: copies.length, streams: nameList(t, copies, maxAtRisk) })]
+    : [];
 }
 
-function describeMessageDelete(
+function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>, dependents: Dependents): PlanText {
+  const { changes, risks } = describeChanges(t, effect);
+  const { dropped, starved } = narrowingOf(effect.changes, dependents);
+  const { copies } = dependents;
+  const all = [...changes, ...(effect.moves ? [t('effects:moves')] : [])];
+  if (effect.seals)
+    return {
+      loss: { tone: 'warn', title: t('effects:seal.final'), more: [t('effects:sealed')] },
+      changes: all,
+      clients: [t('effects:publishersFail')],
+      risks: [...describeProblems(t, effect.problems), ...describeCutOff(t, copies)],
+    };
+  if (dropped.length === 0) return { changes: all, risks };
+  return {
+    changes: all,
+    clients: [t('effects:dropped', { subjects: nameList(t, dropped, maxNamesShown) })],
+    risks: [
+      ...risks,
+      ...(starved === undefined ? [t('effects:starvedUnknown')] : []),
+      ...(starved?.length
+        ? [t('effects:starved', { count: starved.length, consumers: nameList(t, starved, maxAtRisk) })]
+        : []),
+      ...(copies.length > 0 ? [t('effects:copiesGetLess', { streams: nameList(t, copies, maxAtRisk) })] : []),
+    ],
+  };
+}
+
+/** Their names, or their number while not all of them have been read. */
+function consumersText(t: Translate, count: number | null, { consumers }: Dependents, isMore = false): string {
+  const names = consumers?.map(({ name }) => name) ?? [];
+  if (names.length > 0 && names.length >= (count ?? 0)) return nameList(t, names, maxNamesShown);
+  return `${isMore ? '≥ ' : ''}${formatCount(count)}`;
+}
+
+export function describeStreamDelete(t: Translate, effect: EffectOf<'streamGoes'>, dependents: Dependents): PlanText {
+  const { messages, bytes, consumers, moreConsumers, unseen } = effect;
+  return {
+    loss: {
+      tone: 'crit',
+      title:
+        messages === null
+          ? t('removal:uncounted')
+          : t('effects:deletesAll', { count: messages, bytes: formatBytes(bytes) }),
+      more: [t('effects:onlyBackup'), ...(unseen ? [t('effects:unseen')] : [])],
+    },
+    removed: [t('effects:streamDelete', { consumers: consumersText(t, consumers, dependents, moreConsumers) })],
+    clients: [t('effects:publishersFail'), t('effects:consumersEnd')],
+    risks: describeCutOff(t, dependents.copies),
+  };
+}
+
+function describePurge(
   t: Translate,
-  command: Command,
-  { message }: EffectOf<'messageGoes'>,
-): readonly string[] {
-  if (message === null || command.kind !== 'messageDelete') return [];
+  { before, consumers }: EffectOf<'messagesGo'>,
+  removes: Removal | undefined,
+  dependents: Dependents,
+): PlanText {
+  if (before === null) return {};
+  const { atLeast, atMost } = removes ?? { atLeast: 0, atMost: 0 };
+  const counts = { count: atMost ?? before.messages, of: formatCount(before.messages) };
+  const { copies } = dependents;
+  return {
+    loss: {
+      tone: removes === undefined ? 'ok' : 'crit',
+      title: t(atLeast === atMost ? 'effects:purge' : 'effects:purgeAtMost', counts),
+    },
+    changes: [t('effects:purgeThen')],
+    removed: [
+      t('effects:purged'),
+      ...(copies.length > 0 ? [t('effects:copiesKeep', { streams: nameList(t, copies, maxNamesShown) })] : []),
+    ],
+    clients: consumers ? [t('effects:purgeConsumers', { consumers: consumersText(t, consumers, dependents) })] : [],
+  };
+}
+
+function describeMessageDelete(t: Translate, command: Command, { message }: EffectOf<'messageGoes'>): PlanText {
+  if (message === null || command.kind !== 'messageDelete') return {};
   const time = formatExact(Date.parse(message.time));
-  return [
-    t('effects:message', {
-      subject: fullName(message.subject),
-      time,
-      bytes: formatBytes(message.bytes),
-    }),
-    t(command.erase ? 'effects:messageErase' : 'effects:messageKeep'),
-  ];
+  return {
+    removed: [
+      t('effects:message', { subject: fullName(message.subject), time, bytes: formatBytes(message.bytes) }),
+      t(command.erase ? 'effects:messageErase' : 'effects:messageKeep'),
+    ],
+  };
 }
 
 function describeConsumerDelete(
   t: Translate,
   effect: EffectOf<'consumerGoes'>,
   removes: Removal | undefined,
-): readonly string[] {
+): PlanText {
   const { ackPending, pending, waiting, isBound } = effect;
-  const counts = {
-    ackPending: formatCount(ackPending),
-    pending: formatCount(pending),
-    waiting: formatCount(waiting),
+  const counts = { ackPending: formatCount(ackPending), pending: formatCount(pending), waiting: formatCount(waiting) };
+  return {
+    loss: removes ? undefined : { tone: 'warn', title: t('effects:losesPosition'), more: [t('effects:messagesStay')] },
+    removed: [
+      t('effects:consumerDelete'),
+      ackPending === null ? t('effects:consumerUnread') : t('effects:consumerDeleteCounts', counts),
+    ],
+    clients: [...(isBound ? [t('effects:consumerBound')] : []), t('effects:consumerRecreated')],
   };
-  return [
-    t('effects:consumerDelete'),
-    ...(removes === undefined ? [t('effects:messagesStay')] : []),
-    ackPending === null ? t('effects:consumerUnread') : t('effects:consumerDeleteCounts', counts),
-    ...(isBound ? [t('effects:consumerBound')] : []),
-    t('effects:consumerRecreated'),
-  ];
 }
 
-function describePause(t: Translate, command: Command, effect: EffectOf<'consumerPauses'>): readonly string[] {
-  if (command.kind !== 'consumerPause') return [];
+function describePause(t: Translate, command: Command, effect: EffectOf<'consumerPauses'>): PlanText {
+  if (command.kind !== 'consumerPause') return {};
   const { pausedUntil, left, pending } = effect;
   const paused = pausedUntil === null ? [] : [t('effects:consumerPausedUntil', { until: formatMoment(pausedUntil) })];
-  if (command.until === null) return [...paused, t('effects:consumerResume', { pending: formatCount(pending) })];
-  return [
-    t('effects:consumerPause', { until: formatExact(command.until) }),
-    ...(left === null || left <= 0 ? [] : [t('effects:consumerPauseLeft', { left: formatDuration(left) })]),
-    ...paused,
-  ];
+  if (command.until === null)
+    return { changes: [...paused, t('effects:consumerResume', { pending: formatCount(pending) })] };
+  return {
+    changes: [
+      t('effects:consumerPause', { until: formatExact(command.until) }),
+      ...(left === null || left <= 0 ? [] : [t('effects:consumerPauseLeft', { left: formatDuration(left) })]),
+      ...paused,
+    ],
+    clients: [t('effects:pausedClients')],
+  };
 }
 
-function describeReset(t: Translate, { to, before }: EffectOf<'consumerResets'>): readonly string[] {
-  if (to === null || before === null) return [];
-  return [
-    t('effects:consumerReset', { to: String(to) }),
-    t('effects:consumerResetBefore', {
-      delivered: String(before.delivered.streamSeq),
-      floor: String(before.ackFloor.streamSeq),
-      ackPending: formatCount(before.ackPending),
-    }),
-  ];
+function describeReset(t: Translate, { to, before }: EffectOf<'consumerResets'>): PlanText {
+  if (to === null || before === null) return {};
+  return {
+    changes: [
+      t('effects:consumerReset', { to: String(to) }),
+      t('effects:consumerResetBefore', {
+        delivered: String(before.delivered.streamSeq),
+        floor: String(before.ackFloor.streamSeq),
+        ackPending: formatCount(before.ackPending),
+      }),
+    ],
+    clients: [t('effects:resetClients')],
+  };
 }
 
-function describeUnpin(t: Translate, command: Command, effect: EffectOf<'consumerUnpins'>): readonly string[] {
-  if (command.kind !== 'consumerUnpin' || effect.client === null) return [];
+function describeUnpin(t: Translate, command: Command, effect: EffectOf<'consumerUnpins'>): PlanText {
+  if (command.kind !== 'consumerUnpin' || effect.client === null) return {};
   const pin = { group: literal(command.group), client: literal(shorten(effect.client, maxValueLength)) };
-  return [
-    effect.since === null
-      ? t('effects:consumerUnpin', pin)
-      : t('effects:consumerUnpinSince', { ...pin, since: formatMoment(effect.since) }),
-  ];
+  return {
+    changes: [
+      effect.since === null
+        ? t('effects:consumerUnpin', pin)
+        : t('effects:consumerUnpinSince', { ...pin, since: formatMoment(effect.since) }),
+    ],
+    clients: [t('effects:nextPinned')],
+  };
 }

@@ -26,14 +26,19 @@ it.each([
 it('closing a leaf node connection warns about what will be disconnected', async () => {
   const t = await englishTranslator();
   const texts = (one: ConnectionFacts) =>
-    describeEffect(
-      t,
-      {
-        command: { kind: 'clientClose', server, cid: one.cid },
-        effect: { kind: 'clientGoes', server, client: one },
-      } as Plan,
-      (account) => account,
-    ).change?.join(' ');
+    Object.values(
+      describeEffect(
+        t,
+        {
+          command: { kind: 'clientClose', server, cid: one.cid },
+          effect: { kind: 'clientGoes', server, client: one },
+        } as Plan,
+        (account) => account,
+        { copies: [], consumers: [] },
+      ),
+    )
+      .flat()
+      .join(' ');
   expect(texts(client)).toContain('Clients usually reconnect');
   expect(texts(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* cannot reach each other/);
 });

@@ -11,6 +11,7 @@ export interface CommandButtonProps {
   readonly command: Command | null;
   readonly name: string;
   readonly targets?: readonly TargetOption[];
+  readonly look?: 'normal' | 'primary';
   readonly size?: 'normal' | 'small';
   /** Overrides the default label for the command's kind. */
   readonly label?: string;
@@ -19,14 +20,15 @@ export interface CommandButtonProps {
 }
 
 /** Opens the plan of a command, if this page may run it. */
-export function CommandButton({ command, name, targets = [], size = 'normal', label, onSent }: CommandButtonProps) {
+export function CommandButton(props: CommandButtonProps) {
+  const { command, name, targets = [], look = 'normal', size = 'normal', label, onSent } = props;
   const { t } = useTranslation();
   const open = useOpenCommand();
   const isAllowed = useMayRun(command?.kind ?? null);
   return (
     command !== null &&
     isAllowed && (
-      <Button size={size} onClick={() => open({ command, name, targets, onSent })}>
+      <Button look={look} size={size} onClick={() => open({ command, name, targets, onSent })}>
         {label ?? t(`actions:button.${commandMessageKey(command)}`)}
       </Button>
     )

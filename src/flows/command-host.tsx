@@ -1,5 +1,5 @@
 import { useLocation } from '@tanstack/react-router';
-import { lazy, Suspense, useState, type PropsWithChildren } from 'react';
+import { lazy, Suspense, useCallback, useState, type PropsWithChildren } from 'react';
 import { isRebuild } from '#domain/actions/commands/rebuild.ts';
 import { OpenCommand, type OpenedDialog } from './open-command.ts';
 
@@ -28,13 +28,18 @@ export function CommandHost({ children }: PropsWithChildren) {
     setAt(pathname);
     setOpened(null);
   }
+  // A dialog that takes another's place also ends what that one had begun, such as its action in the address.
+  const open = useCallback(
+    (next: OpenedDialog) => setOpened((last) => (last?.onClose ? { onClose: last.onClose, ...next } : next)),
+    [],
+  );
   const close = (wasSent: boolean) => {
     setOpened(null);
     opened?.onClose?.();
     if (wasSent) opened?.onSent?.();
   };
   return (
-    <OpenCommand value={setOpened}>
+    <OpenCommand value={open}>
       {children}
       {opened !== null && (
         <Suspense>

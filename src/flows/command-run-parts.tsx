@@ -4,12 +4,9 @@ import type { OpError } from '#domain/session/access/errors.ts';
 import type { Result } from '#lib/result.ts';
 import { useAccountNames } from '#state/account/use-account-names.ts';
 import { useStatus } from '#state/engine/use-engine-state.ts';
-import { useMayBackUp, useMayRemove } from '#state/sign-in/use-person.ts';
 import { Notice } from '#ui/notice.tsx';
-import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { commandMessageKey } from '#widgets/command-text.ts';
-import { describeServiceRefusal } from '#widgets/service-refusal.ts';
 import { nameInWidth } from '#widgets/text-width.ts';
 import { OfferedBackupNotice } from './backups/offered-backup.tsx';
 import {
@@ -21,25 +18,14 @@ import {
 } from './command-text.ts';
 import { GuardedButton } from './guard/guarded-button.tsx';
 import { commandQuestion } from './guard/questions.ts';
-import { PlanView } from './plan-view.tsx';
 import { isTypedAs, type TypedConfirmation } from './typed-confirmation.ts';
-
-/** Shows the plan, or a placeholder while it loads. */
-export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, OpError> | null }) {
-  const { t } = useTranslation();
-  if (answer === null) return <Skeleton label={t('actions:planning')} />;
-  return answer.ok ? (
-    <PlanView plan={answer.value} />
-  ) : (
-    <Notice tone="unknown" title={describeServiceRefusal(t, answer.error) ?? t('actions:noPlan')} />
-  );
-}
 
 export interface ConfirmCommandButtonProps {
   readonly plan: Plan;
   /** The current choice. The plan may still belong to the previous one. */
   readonly command: Command;
   readonly typed: TypedConfirmation;
+  readonly label: string | undefined;
   readonly onConfirm: (plan: Plan & ConfirmedPlan) => void;
 }
 
@@ -47,17 +33,11 @@ export interface ConfirmCommandButtonProps {
 const alwaysDestructive: readonly Command['kind'][] = ['consumerDelete', 'consumerReset'];
 
 /** The button that sends the command. */
-export function ConfirmCommandButton({ plan, command, typed, onConfirm }: ConfirmCommandButtonProps) {
+export function ConfirmCommandButton({ plan, command, typed, label, onConfirm }: ConfirmCommandButtonProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const wanted = confirmationText(plan);
-  const lacksRight = !useMayRemove() && plan.removes !== undefined;
-  const lacksBackupRight = !useMayBackUp() && plan.backsUp;
-  const refused = lacksRight
-    ? t('removal:needsRight')
-    : lacksBackupRight
-      ? t('moves:backup.needsRight')
-      : describeRefusal(t, plan, command, typed);
+  const refused = describeRefusal(t, plan, command, typed);
   const target = commandTargetName(plan);
   return (
     <GuardedButton
@@ -67,9 +47,10 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
       isDestructive={wanted !== null || alwaysDestructive.includes(plan.command.kind)}
       onConfirm={() => onConfirm(typed.isEmergency === true ? { ...plan, emergency: true } : plan)}
     >
-      {target === null
-        ? t(`actions:button.${commandMessageKey(plan.command)}`)
-        : t(`actions:confirm.${commandMessageKey(plan.command)}`, { target: nameInWidth(target, 24) })}
+      {label ??
+        (target === null
+          ? t(`actions:button.${commandMessageKey(plan.command)}`)
+          : t(`actions:confirm.${commandMessageKey(plan.command)}`, { target: nameInWidth(target, 24) }))}
     </GuardedButton>
   );
 }

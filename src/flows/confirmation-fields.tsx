@@ -32,8 +32,7 @@ export function ConfirmationFields({ plan, typed, onType }: ConfirmationFieldsPr
 function TypedFields({ plan, typed, onType }: ConfirmationFieldsProps) {
   const { t } = useTranslation();
   const wanted = confirmationText(plan);
-  // A field that is being filled in stays through a passing refusal.
-  if (wanted === null || (isBlocked(plan) && typed.target === '')) return null;
+  if (wanted === null) return null;
   const asksAccounts = plan.effect.kind === 'serverGoes' && plan.effect.unknownAccounts.length > 0;
   return (
     <>

@@ -8,12 +8,13 @@ import { nameList } from '#text/name-list.ts';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { AccountSignIn } from './access/account-sign-in.tsx';
+import { PlanRefusal } from './plan/plan-answer.tsx';
 
 /** Maximum streams named for each risk; the rest are counted. */
 const maxNamesShown = 6;
 
 /** Says why a change of one stream is refused, and what to do instead. */
-export function CopyRiskNotice({
+export function CopyRiskRefusal({
   risk,
   stream,
 }: {
@@ -23,33 +24,13 @@ export function CopyRiskNotice({
   const { t } = useTranslation();
   const row = useStream(stream);
   const obstacle = risk === 'interestAtRisk' && row ? detourObstacle(row) : null;
+  const hasObstacle = obstacle !== null && obstacle !== 'notReady';
   return (
-    <Notice
-      tone="warn"
-      title={t('moves:risk.refused')}
-      {...(risk === 'backupNeedsConnection' && { actions: <AccountSignIn account={streamPlace(stream).account} /> })}
-    >
-      {obstacle === null || obstacle === 'notReady' ? (
-        t(`refusals:${risk}`)
-      ) : (
-        <>
-          <p>{t('moves:obstacle.lead')}</p>
-          <p>{t(`moves:obstacle.${obstacle}`)}</p>
-          {row && row.replicas.length > 2 && <p>{t('moves:obstacle.follower')}</p>}
-        </>
-      )}
-    </Notice>
-  );
-}
-
-/** Says which temporary settings make a change of one stream safe. */
-export function DetourNotice() {
-  const { t } = useTranslation();
-  return (
-    <Notice tone="unknown" title={t('moves:detour.title')}>
-      <p>{t('moves:detour.how')}</p>
-      <p>{t('moves:detour.interrupted')}</p>
-    </Notice>
+    <PlanRefusal title={t('moves:risk.refused')} reason={t(hasObstacle ? 'moves:obstacle.lead' : `refusals:${risk}`)}>
+      {hasObstacle && <p>{t(`moves:obstacle.${obstacle}`)}</p>}
+      {hasObstacle && row && row.replicas.length > 2 && <p>{t('moves:obstacle.follower')}</p>}
+      {risk === 'backupNeedsConnection' && <AccountSignIn isMain account={streamPlace(stream).account} />}
+    </PlanRefusal>
   );
 }
 
@@ -60,7 +41,7 @@ export function StreamsOnDetour({ streams }: { readonly streams: readonly Stream
     streams.length > 0 && (
       <Notice tone="unknown" title={t('moves:detour.streams', { count: streams.length })}>
         <p className="text-text wrap-anywhere">{nameList(t, streams.map(nameOf), maxNamesShown)}</p>
-        <p>{t('moves:detour.how')}</p>
+        <p>{t('moves:detour.risk')}</p>
       </Notice>
     )
   );

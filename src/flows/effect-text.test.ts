@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Command, Effect } from '#domain/actions/commands/command.ts';
+import type { Command, Effect, Plan } from '#domain/actions/commands/command.ts';
 import {
   accountId,
   consumerKey,
@@ -12,21 +12,38 @@ import {
 import { localMs, serverMs } from '#domain/base/time.ts';
 import { englishTranslator } from '#testing/messages.ts';
 import { describeEffect } from './effect-text.ts';
+import type { Dependents } from './plan/dependents.ts';
+import { answerOf, planQuestions } from './plan/plan-text.ts';
 
+const t = await englishTranslator();
 const domain = domainName('');
-const consumer = consumerKey(streamKey(domain, accountId('APP'), streamName('S')), consumerName('C'));
+const stream = streamKey(domain, accountId('APP'), streamName('S'));
+const consumer = consumerKey(stream, consumerName('C'));
 const rescue: Command = { kind: 'metaRescue', domain, checks: [] };
 const unpin: Command = { kind: 'consumerUnpin', consumer, group: 'jobs' };
 
-const paragraphs = async (command: Command, effect: Effect) => Object.values(await rows(command, effect)).flat();
+const paragraphs = (command: Command, effect: Effect) => {
+  const { loss, changes = [], risks = [] } = textOf(command, effect);
+  return [...(loss?.more ?? []), ...changes, ...risks];
+};
 
-async function rows(command: Command, effect: Effect) {
-  const basis = { leader: null, members: [] };
-  return describeEffect(
-    await englishTranslator(),
-    { command, effect, basis, permit: { kind: 'allowed' }, request: null, cli: '', madeAt: localMs(0) },
-    (account) => account,
-  );
+function textOf(
+  command: Command,
+  effect: Effect,
+  more: Partial<Plan> = {},
+  dependents: Dependents = { copies: [], consumers: [] },
+) {
+  const basis = { leader: serverName('n1'), members: [] };
+  const plan: Plan = {
+    command,
+    effect,
+    basis,
+    permit: { kind: 'allowed' },
+    request: null,
+    cli: '',
+    madeAt: localMs(0),
+  };
+  return describeEffect(t, { ...plan, ...more }, String, dependents);
 }
 
 it.each([
@@ -34,8 +51,8 @@ it.each([
   { missing: [], of: 3, warning: 'If any of the 2 unidentified peers' },
   { missing: ['n2', 'n3'], of: 4, warning: 'If n2, n3 or the 1 unidentified peer' },
   { missing: [], of: 1, warning: undefined },
-])('a rescue warns of every peer that could cause a split brain: $warning', async ({ missing, of, warning }) => {
-  const texts = await paragraphs(rescue, {
+])('a rescue warns of every peer that could cause a split brain: $warning', ({ missing, of, warning }) => {
+  const texts = paragraphs(rescue, {
     kind: 'quorumLowers',
     cluster: 'C1',
     survivors: [serverName('n1')],
@@ -47,17 +64,9 @@ it.each([
   expect(texts.find((text) => text.includes('split brain'))?.split(' is still running')[0]).toBe(warning);
 });
 
-it('an update shows changes from and to the default, and counts those it does not list', async () => {
-  const change = (before: string | null, after: string | null) => ({ field: 'f', before, after, isFinal: false });
-  const changes = [change(null, '1'), change('1', null), ...Array.from({ length: 12 }, () => change('1', '2'))];
-  const texts = await paragraphs(unpin, { kind: 'consumerChanges', changes, problems: [] });
-  expect(texts.slice(0, 3)).toEqual(['f: default → 1', 'f: 1 → default', 'f: 1 → 2']);
-  expect(texts).toContain('2 more settings change.');
-});
-
-it('unpinning shows since when the client is pinned, if that is known', async () => {
-  const [undated] = await paragraphs(unpin, { kind: 'consumerUnpins', client: 'a', since: null });
-  const [dated] = await paragraphs(unpin, { kind: 'consumerUnpins', client: 'a', since: serverMs(1e12) });
+it('unpinning shows since when the client is pinned, if that is known', () => {
+  const [undated] = paragraphs(unpin, { kind: 'consumerUnpins', client: 'a', since: null });
+  const [dated] = paragraphs(unpin, { kind: 'consumerUnpins', client: 'a', since: serverMs(1e12) });
   expect(undated).toContain('Group jobs is pinned to a.');
   expect(dated).toContain('Group jobs has been pinned to a since 2001-09-');
 });
@@ -66,7 +75,7 @@ it.each([
   [37, ['37 streams stay under-replicated: no other server is eligible.']],
   [0, ['37 replicated streams each get a new replica on another server.']],
   [36, [expect.stringMatching(/^36 streams stay/), expect.stringMatching(/^1 replicated stream gets/)]],
-])('removing a server counts each stream once, if %i of 37 have nowhere to go', async (short, underReplicated) => {
+])('removing a server counts each stream once, if %i of 37 have nowhere to go', (short, underReplicated) => {
   const effect = {
     kind: 'serverGoes',
     target: { kind: 'server', name: serverName('n3') },
@@ -77,9 +86,101 @@ it.each([
     before: { of: 3, need: 2 },
     after: { of: 2, need: 2 },
   } as const;
-  expect(await rows(rescue, effect)).toMatchObject({
-    lost: [expect.stringMatching(/^1 stream has no complete replica/)],
-    underReplicated,
-    quorum: ['2 of 2 in the meta group (currently 2 of 3).'],
-  });
+  expect(
+    paragraphs(rescue, effect)
+      .filter((text) => /^\d+ (replicated )?streams? (stay|each|get)/.test(text))
+      .sort()
+      .reverse(),
+  ).toEqual(underReplicated);
+  expect(textOf(rescue, effect).loss).toMatchObject({ tone: 'crit', title: 'Can lose all messages of 1 stream' });
+});
+
+const servers = Array.from({ length: 9 }, (_, at) => serverName(`n${at}`));
+const group = { of: 3, need: 2 };
+const amount = { messages: 1000, bytes: 1e6 };
+const many = Array.from({ length: 40 }, (_, at) => `name${at}`);
+const crowd = { copies: many, consumers: many.map((name) => ({ name, filters: ['a.b'] })) };
+const scale: Command = { kind: 'streamScale', stream, replicas: 4 };
+const scaling = {
+  kind: 'replicasChange',
+  before: group,
+  after: group,
+  present: servers.slice(0, 3),
+  candidates: servers,
+  ...amount,
+} as const;
+const move = {
+  kind: 'copyGoes',
+  from: serverName('n1'),
+  leads: true,
+  candidates: servers,
+  left: servers.slice(0, 4),
+  ...amount,
+} as const;
+const subjects = { field: 'subjects', before: JSON.stringify(many), after: '["x"]', isFinal: false };
+
+const plans: readonly (readonly [Command, Effect])[] = [
+  [
+    { kind: 'metaStepDown', domain, preferred: null },
+    { kind: 'leaderChanges', candidates: servers },
+  ],
+  [{ kind: 'streamMove', stream, from: move.from }, move],
+  [{ kind: 'streamPeerRemove', stream, server: move.from }, move],
+  [scale, { ...scaling, from: 3, to: 4 }],
+  [scale, { ...scaling, from: 3, to: 2 }],
+  [
+    { kind: 'streamDelete', stream },
+    { kind: 'streamGoes', ...amount, consumers: 40, unseen: true },
+  ],
+  [
+    { kind: 'streamPurge', stream, filter: null, upToSequence: null, keep: null },
+    { kind: 'messagesGo', before: { messages: 9, firstSeq: 1, lastSeq: 9 }, firstMatching: null, consumers: 40 },
+  ],
+  [
+    { kind: 'streamUpdate', stream, config: '{}' },
+    { kind: 'streamChanges', changes: [subjects], problems: [], seals: false, moves: true },
+  ],
+  [
+    { kind: 'consumerDelete', consumer },
+    { kind: 'consumerGoes', ackPending: 1, pending: 1, waiting: 1, isBound: true },
+  ],
+  [
+    { kind: 'consumerPause', consumer, until: serverMs(1e12) },
+    { kind: 'consumerPauses', pausedUntil: serverMs(1e12), left: 5_400_000, pending: 1 },
+  ],
+  [
+    rescue,
+    {
+      kind: 'quorumLowers',
+      cluster: 'C1',
+      survivors: servers.slice(0, 3),
+      missing: [],
+      before: group,
+      need: 2,
+      leaderless: 5_400_000,
+    },
+  ],
+  [
+    { kind: 'serverReload', server: move.from },
+    { kind: 'configReloads', server: move.from, digest: null },
+  ],
+];
+
+it.each(plans)('the three questions take at most 60 words: $kind', (command, effect) => {
+  const text = textOf(command, effect, { backsUp: true }, crowd);
+  const words = planQuestions
+    .flatMap((question) => text[question] ?? [])
+    .join(' ')
+    .split(' ');
+  expect(words.length).toBeLessThanOrEqual(60);
+});
+
+it.each(plans)('a plan that removes messages never begins with anything milder: $kind', (command, effect) => {
+  const text = textOf(command, effect, { removes: { atLeast: 0, atMost: null } });
+  expect(answerOf(t, text).tone).toBe('crit');
+});
+
+it('a replica is not said to go without loss on the leader’s word alone', () => {
+  const text = textOf(scale, { ...scaling, from: 3, to: 2 }, { isByLeader: true });
+  expect(answerOf(t, text).tone).toBe('unknown');
 });

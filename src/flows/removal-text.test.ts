@@ -23,12 +23,12 @@ it.each<[Removal, string]>([
 ])('a change that removes %o says so, also to a host, and asks for a name', async (removes, sentence) => {
   const t = await englishTranslator();
   const plan = { ...reset, removes };
-  expect(describeEffect(t, plan, String).lost?.[0]).toBe(sentence);
+  expect(describeEffect(t, plan, String, { copies: [], consumers: [] }).loss?.title).toBe(sentence);
   expect(commandQuestion(t, plan, String).summary).toContain(sentence);
   expect(confirmationText(plan)).toBe('C');
 });
 
 it('the same change needs no name if it removes nothing', async () => {
-  expect(describeEffect(await englishTranslator(), reset, String).lost).toEqual([]);
+  expect(describeEffect(await englishTranslator(), reset, String, { copies: [], consumers: [] }).loss).toBeUndefined();
   expect(confirmationText(reset)).toBeNull();
 });

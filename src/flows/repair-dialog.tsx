@@ -13,15 +13,16 @@ import { useCluster, useServers } from '#state/cluster/use-rows.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { useMay, useMayBackUp, useMayRun } from '#state/sign-in/use-person.ts';
 import { literal } from '#text/literal.ts';
-import { formatList } from '#text/locale.ts';
 import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
-import { Notice } from '#ui/notice.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { saveBackupOf } from './backups/offered-backup.tsx';
-import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts.tsx';
-import { ConfirmationFields } from './confirmation-fields.tsx';
-import { CopyRiskNotice } from './copy-risk-notices.tsx';
+import { OutcomeView, SendingStatus } from './command-run-parts.tsx';
+import { CopyRiskRefusal } from './copy-risk-notices.tsx';
+import { CommandPlan } from './plan/command-plan.tsx';
+import { PlanDrawer } from './plan/plan-drawer.tsx';
+import { PlanLayout } from './plan/plan-layout.tsx';
+import type { PlanText } from './plan/plan-text.ts';
+import { RepairTable } from './repair-table.tsx';
 import { useCommandRun } from './use-command-run.ts';
 import { VerifyButton } from './verification/verify-button.tsx';
 
@@ -38,15 +39,14 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
   const { t } = useTranslation();
   const row = useStream(stream);
   return (
-    <Dialog
-      place="drawer"
+    <PlanDrawer
+      target={{ stream }}
       title={t('actions:repair.title', { name: literal(name) })}
-      closeLabel={t('actions:close')}
       onClose={onClose}
       actions={<Button onClick={onClose}>{t('actions:close')}</Button>}
     >
       {row && <Steps stream={row} size={replicas} />}
-    </Dialog>
+    </PlanDrawer>
   );
 }
 
@@ -97,12 +97,6 @@ function Steps({ stream, size }: { readonly stream: StreamModel; readonly size: 
         <OutcomeView key={index} answer={answer} />
       ))}
       {(phase === 'checking' || phase === 'sent') && <SendingStatus isSent={phase === 'sent'} />}
-      {phase === 'open' && damaged.length > 0 && (
-        <Notice
-          tone="crit"
-          title={t('actions:repair.damaged', { count: damaged.length, servers: formatList(damaged.map(literal)) })}
-        />
-      )}
       {phase === 'open' && next !== null && (
         <Step stream={stream} size={size} step={next} onRuledOut={ruleOut} onConfirm={(plan) => void carryOut(plan)} />
       )}
@@ -143,11 +137,11 @@ interface StepProps {
 
 function Step({ stream, size, step, onRuledOut, onConfirm }: StepProps) {
   const { t } = useTranslation();
-  const { command, answer, plan, typed, type } = useCommandRun(step);
+  const run = useCommandRun(step);
   const servers = useServers().rows;
   const accounts = useCluster()?.accounts ?? [];
   const mayBackUp = useMayBackUp();
-  const closedWay = plan && wayRuledOutBy(plan);
+  const closedWay = run.plan && wayRuledOutBy(run.plan);
   useEffect(() => {
     if (closedWay !== null) onRuledOut(closedWay);
   }, [closedWay, onRuledOut]);
@@ -155,23 +149,26 @@ function Step({ stream, size, step, onRuledOut, onConfirm }: StepProps) {
   const risks = new CopyRisks(servers, accounts);
   const back = isScalingDown(step, size) ? ({ kind: 'scale', kept: step.replicas, size } as const) : null;
   const refusal = back && risks.refusalOf(stream, back);
-  if (refusal !== null) return <CopyRiskNotice risk={refusal} stream={stream.key} />;
+  const subject = <RepairTable stream={stream} step={step} size={size} />;
+  if (refusal !== null)
+    return <PlanLayout text={null} answer={<CopyRiskRefusal risk={refusal} stream={stream.key} />} subject={subject} />;
   const backsUp = back !== null && risks.of(stream, back) === 'needsBackup';
-  if (backsUp && !mayBackUp) return <Notice tone="warn" title={t('moves:backup.needsRight')} />;
+  const reword = (text: PlanText): PlanText => ({
+    ...text,
+    changes: [describeStep(t, step, size)],
+    risks: [...(text.risks ?? []), ...(backsUp ? [t('moves:backup.beforeScalingBack')] : [])],
+    details: [...(text.changes ?? []), ...(text.details ?? [])],
+  });
   return (
-    <>
-      <p>{describeStep(t, step, size)}</p>
-      {backsUp && <p>{t('moves:backup.beforeScalingBack')}</p>}
-      <PlanOrPlaceholder answer={answer} />
-      {plan !== null && (
-        <>
-          <ConfirmationFields plan={plan} typed={typed} onType={type} />
-          <div className="flex flex-wrap justify-end gap-2">
-            <ConfirmCommandButton plan={plan} command={command} typed={typed} onConfirm={onConfirm} />
-          </div>
-        </>
-      )}
-    </>
+    <CommandPlan
+      run={run}
+      within="repair"
+      subject={subject}
+      obstacle={backsUp && !mayBackUp ? t('moves:backup.needsRight') : undefined}
+      label={step.kind === 'streamMove' ? t('actions:repair.confirm') : undefined}
+      reword={reword}
+      onConfirm={onConfirm}
+    />
   );
 }
 

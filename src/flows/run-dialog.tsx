@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import type { RunControl } from '#domain/runs/run.ts';
 import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { GuardedButton, type GuardedButtonProps } from './guard/guarded-button.tsx';
+import { PlanDrawer, type PlanTarget } from './plan/plan-drawer.tsx';
 
 export interface RunDialogProps {
   readonly title: string;
+  readonly target: PlanTarget;
   /** `plan`: nothing has been started. */
   readonly stage: 'plan' | 'running' | 'ended';
   /** The button that starts the plan; `null` while there is none to start. */
@@ -21,15 +22,15 @@ export interface RunDialogProps {
 }
 
 /** Shows a plan of many steps, starts it and follows its run: for leaders, for spreading replicas and for bulk actions. */
-export function RunDialog({ title, stage, start, again, controls, onControl, onClose, children }: RunDialogProps) {
+export function RunDialog(props: RunDialogProps) {
+  const { title, target, stage, start, again, controls, onControl, onClose, children } = props;
   const { t } = useTranslation();
   const labelOf = (control: RunControl) =>
     control === 'cancel' && stage === 'running' ? t('leaders:stop') : t(`runs:control.${control}`);
   return (
-    <Dialog
-      place="drawer"
+    <PlanDrawer
+      target={target}
       title={title}
-      closeLabel={t('actions:close')}
       holdsText={stage === 'running'}
       onClose={onClose}
       actions={
@@ -50,6 +51,6 @@ export function RunDialog({ title, stage, start, again, controls, onControl, onC
       }
     >
       {children}
-    </Dialog>
+    </PlanDrawer>
   );
 }

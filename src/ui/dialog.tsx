@@ -1,18 +1,21 @@
 import { clsx } from 'clsx';
 import { X } from 'lucide-react';
-import { useEffect, useId, useRef, type ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { IconButton } from './button.tsx';
 import { TableHostContext, useTableHost } from './data-table/table-context.ts';
+import { FooterSlot } from './footer-slot.tsx';
 import { pageSubject } from './page-subject.ts';
 import { placeInVisibleBand } from './visible-band.ts';
 
 export interface DialogProps {
   readonly title: ReactNode;
+  /** A line below the title, which says where the dialog acts. */
+  readonly context?: ReactNode;
   readonly closeLabel: string;
   readonly onClose: () => void;
   /** `wide`: for a table. `drawer`: full height at the right edge, so that an action appears next to its target. */
   readonly place?: 'middle' | 'wide' | 'top' | 'drawer';
-  /** Buttons at the lower right, the safe one first. */
+  /** Buttons at the lower right, the safe one first. The content adds its own after them with `InFooter`. */
   readonly actions?: ReactNode;
   /** Contains input that would be lost, so a click outside does not close it. */
   readonly holdsText?: boolean;
@@ -33,7 +36,9 @@ const places = {
  * the focus. Open while mounted.
  */
 export function Dialog(props: DialogProps) {
-  const { title, closeLabel, onClose, place = 'middle', actions, holdsText = false, bare = false, children } = props;
+  const { title, context, closeLabel, onClose, actions, children } = props;
+  const { place = 'middle', holdsText = false, bare = false } = props;
+  const [footer, setFooter] = useState<HTMLElement | null>(null);
   const dialog = useRef<HTMLDialogElement>(null);
   // Dragging a text selection out of the dialog ends in a click outside it, which must not close it.
   const pressed = useRef<EventTarget | null>(null);
@@ -82,21 +87,26 @@ export function Dialog(props: DialogProps) {
       <div className="flex h-full max-h-[inherit] flex-col">
         <header
           className={
-            bare ? 'sr-only' : 'flex min-h-11 shrink-0 items-center justify-between border-b border-line pr-2 pl-4'
+            bare ? 'sr-only' : 'flex shrink-0 items-start gap-2 pt-4 pr-3 pb-2 pl-5 [@media(height<30rem)]:py-1'
           }
         >
-          <h2 id={heading} className="type-section min-w-0 py-2">
-            {title}
-          </h2>
-          {subject !== null && (
-            <span
-              data-testid="dialog-subject"
-              className="type-strong mx-2 max-w-[45%] my-1 shrink-0 rounded-control bg-accent-tint px-2 py-0.5"
-            >
-              {subject}
-            </span>
-          )}
-          <div ref={slotRef} className="ml-auto flex" />
+          <div className="min-w-0 flex-1">
+            <h2 id={heading} className="type-title wrap-anywhere [@media(height<30rem)]:type-strong">
+              {title}
+            </h2>
+            <div className="flex flex-wrap items-center gap-x-2 text-text-2 wrap-anywhere">
+              {context}
+              {subject !== null && (
+                <span
+                  data-testid="dialog-subject"
+                  className="type-strong rounded-control bg-accent-tint px-1.5 text-text"
+                >
+                  {subject}
+                </span>
+              )}
+            </div>
+          </div>
+          <div ref={slotRef} className="flex" />
           {!bare && (
             <IconButton label={closeLabel} onClick={onClose}>
               <X size={16} aria-hidden />
@@ -106,13 +116,16 @@ export function Dialog(props: DialogProps) {
         {/* It may hold only text, and must scroll by keyboard all the same. */}
         <div
           tabIndex={bare ? undefined : 0}
-          className={clsx('min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset', !bare && 'p-4')}
+          className={clsx('min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset', !bare && 'px-5 pt-1 pb-4')}
         >
-          <TableHostContext value={host}>{children}</TableHostContext>
+          <TableHostContext value={host}>
+            <FooterSlot value={actions === undefined ? undefined : footer}>{children}</FooterSlot>
+          </TableHostContext>
         </div>
         {actions !== undefined && (
-          <footer className="flex shrink-0 flex-wrap items-center justify-end gap-2 border-t border-line px-4 py-3">
+          <footer className="flex shrink-0 flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3">
             {actions}
+            <div ref={setFooter} className="contents" />
           </footer>
         )}
       </div>

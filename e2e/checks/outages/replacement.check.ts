@@ -24,8 +24,8 @@ const reach = (page: Page, state: string) => expect(replacement(page)).toHaveAtt
 async function remove({ page }: Scene) {
   await click(button(page, 'Connect to $G without credentials'));
   await expect(page.getByLabel('Accounts whose streams')).toHaveCount(0, patient);
-  await expect(page.locator('[data-consequence="lost"]')).toContainText('ONLY_HERE');
-  await expect(page.locator('[data-consequence="lost"]')).not.toContainText(/SHARD|COUNTED|KV_|_ALL/, patient);
+  await expect(page.getByTestId('lost-streams')).toContainText('ONLY_HERE');
+  await expect(page.getByTestId('lost-streams')).not.toContainText(/SHARD|COUNTED|KV_|_ALL/, patient);
   const hint = await page.getByText(/^Type .* to confirm$|^To confirm, type /).innerText();
   await click(page.getByLabel('Confirmation'));
   await page.keyboard.type(hint.replace(/^Type | to confirm$|^.*will be lost: /g, ''));

@@ -29,8 +29,7 @@ describe('a single move', () => {
   it('of an R1 stream before 2.15 needs the account’s connection for a backup, and gives the commands', async () => {
     await openConsole(code, clusterOf('2.11.17', 'limits'), 'streams/APP/A?action=move');
     for (const text of [needsConnection, 'Sign in to APP…', 'backup stream A', 'STREAM.MOVE']) await says(text);
-    const confirm = within(dialog()).getByText('Move replica off n1').closest('button')!;
-    expect(confirm.getAttribute('aria-disabled')).toBe('true');
+    expect(dialog().querySelector('footer')?.textContent).toBe('CancelSign in to APP…');
   });
 
   it('of an interest stream on 2.15 names its temporary settings, and gives no command to run by hand', async () => {
@@ -136,7 +135,7 @@ it('the page of a stream with temporary settings offers to set them back', async
   const metadata = { [realSettingsKey]: '{"retention":"interest","discard":"old"}' };
   await openConsole(code, clusterOf('2.15.3', 'limits', ['n1'], { metadata }), 'streams/APP/A');
   await press('Set back temporary settings…');
-  for (const text of ['retention', 'interest']) await says(text);
+  await says('RetentionLimitsInterest');
 });
 
 describe('the repair of a stuck replica, which scales to R1 and back', () => {

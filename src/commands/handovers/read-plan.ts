@@ -1,7 +1,7 @@
 /** Asks the servers what a plan rests on. */
 import { damagedOn } from '#domain/actions/preconditions/group.ts';
 import { approximate } from '#domain/base/count.ts';
-import { streamPlace, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { isAssetName, isSendable, isSubject } from '#domain/base/subjects.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { isStopped, type CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
@@ -43,8 +43,6 @@ export interface PlanHost {
   /** The links into and out of a stream. */
   readonly linksOf: (stream: StreamKey) => readonly CopyBalance[];
   readonly noteOf: (mirror: StreamKey) => OriginNote | undefined;
-  /** The applications of an account that receive messages. `null`: the servers do not say. */
-  readonly clientsOf: (account: AccountId) => Promise<readonly string[] | null>;
 }
 
 /** A person is waiting, so a request is repeated only briefly (ms). */
@@ -99,7 +97,6 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Promi
     takenNames: namesake === null ? [] : [copy.place.name],
     overlapping,
     copies: copiesOf(host, from.key),
-    clients: await host.clientsOf(from.place.account),
   });
 }
 

@@ -32,8 +32,6 @@ export interface ConversionFacts {
   readonly overlapping: readonly string[];
   /** Its mirrors and sources. */
   readonly copies: readonly string[];
-  /** The applications that may consume from it. `null`: the servers do not say. */
-  readonly clients: readonly string[] | null;
 }
 
 /** What a plan has decided, before it is known whether anything stands in the way. */
@@ -150,7 +148,7 @@ function removalOf({ retention }: ConversionChoices, { stream, consumers }: Conv
 }
 
 function notesOf({ choices, facts, way }: ConversionDraft, legs: number, isLong: boolean) {
-  const { stream, consumers, there, clients } = facts;
+  const { stream, consumers, there } = facts;
   const { retention, storage } = choices;
   const old = stream.settings;
   const isRestored = way === 'snapshot' && goWithSnapshot(consumers, convertedSettings(old, choices));
@@ -175,8 +173,8 @@ function notesOf({ choices, facts, way }: ConversionDraft, legs: number, isLong:
     [
       // A work queue holds nothing that its consumers could skip.
       ['policyChanges', isRestored || retention === 'workqueue' ? [] : changed.map((one) => one.name)],
-      ['restarts', consumers.length > 0 ? (clients ?? []) : []],
-      ['restartsUnknown', consumers.length > 0 && clients === null],
+      // Servers do not report which clients pull from a consumer.
+      ['restarts', consumers.map((one) => one.name)],
     ],
   );
 }

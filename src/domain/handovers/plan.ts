@@ -85,7 +85,6 @@ export type NoteCode =
   | 'temporaryName'
   | 'policyChanges'
   | 'restarts'
-  | 'restartsUnknown'
   | 'originAway'
   | 'originUnknown'
   | 'originClosed'

@@ -77,7 +77,6 @@ function convert(
       takenNames: [],
       overlapping: [],
       copies: [],
-      clients: [],
       ...facts,
     },
   );

@@ -1,4 +1,4 @@
-import { useRef, useState, type ReactNode } from 'react';
+import { Fragment, useRef, useState, type ReactNode } from 'react';
 import { asks } from '#contract/contract.ts';
 import type { AccountId } from '#domain/base/ids.ts';
 import { isDefaultAccount, routeOf } from '#domain/session/access/account-route.ts';
@@ -11,6 +11,7 @@ import { useClusterKey } from '#state/use-page-search.ts';
 import { fullName } from '#text/name-label.ts';
 import { paths } from '#text/paths.ts';
 import { Button, ButtonLink } from '#ui/button.tsx';
+import { InFooter } from '#ui/footer-slot.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { nameInWidth } from '#widgets/text-width.ts';
 import { AccountForm, type EnteredSignIn } from './account-form.tsx';
@@ -22,6 +23,8 @@ interface AccountSignInProps {
   readonly alternative?: 'import' | 'credentials' | undefined;
   /** For what does not renew itself. Plans and account queries do. */
   readonly onConnected?: (() => void) | undefined;
+  /** It is the way on from a refused plan, so its buttons go into the footer. */
+  readonly isMain?: boolean;
   /** Further buttons. */
   readonly children?: ReactNode;
 }
@@ -46,7 +49,7 @@ export function AccountSignIn(props: AccountSignInProps) {
 
 const withoutCredentials: EnteredSignIn = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null };
 
-function SignIn({ account, alternative, onConnected, children }: AccountSignInProps) {
+function SignIn({ account, alternative, onConnected, isMain = false, children }: AccountSignInProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { connect } = useAccountCalls();
@@ -63,6 +66,7 @@ function SignIn({ account, alternative, onConnected, children }: AccountSignInPr
   const hasConnection = Boolean(reach?.own);
   const offersAnonymous = isDefaultAccount(account) && !hasConnection;
   const name = nameInWidth(accountName, 24);
+  const Buttons = isMain ? InFooter : Fragment;
 
   const signIn = async (entered: EnteredSignIn) => {
     setBusy(true);
@@ -81,7 +85,7 @@ function SignIn({ account, alternative, onConnected, children }: AccountSignInPr
   };
 
   return (
-    <div ref={shown} className="flex w-full flex-wrap gap-2" data-testid="account-sign-in">
+    <div ref={shown} className="flex w-full flex-wrap gap-2 empty:hidden" data-testid="account-sign-in">
       {isOpen ? (
         <AccountForm
           name={accountName}
@@ -92,20 +96,22 @@ function SignIn({ account, alternative, onConnected, children }: AccountSignInPr
         />
       ) : (
         <>
-          {offersAnonymous && (
-            <Button
-              look="primary"
-              refused={isBusy ? t('connect:connecting') : undefined}
-              onClick={() => void signIn(withoutCredentials)}
-            >
-              {t('access:addAnonymous', { name })}
-            </Button>
-          )}
-          {(!offersAnonymous || alternative === 'credentials') && (
-            <Button onClick={() => setOpen(true)}>
-              {t(hasConnection ? 'access:replace' : 'access:add', { name })}
-            </Button>
-          )}
+          <Buttons>
+            {offersAnonymous && (
+              <Button
+                look="primary"
+                refused={isBusy ? t('connect:connecting') : undefined}
+                onClick={() => void signIn(withoutCredentials)}
+              >
+                {t('access:addAnonymous', { name })}
+              </Button>
+            )}
+            {(!offersAnonymous || alternative === 'credentials') && (
+              <Button look={isMain && !offersAnonymous ? 'primary' : 'normal'} onClick={() => setOpen(true)}>
+                {t(hasConnection ? 'access:replace' : 'access:add', { name })}
+              </Button>
+            )}
+          </Buttons>
           {alternative === 'import' && route?.kind === 'none' && route.reason === 'notImported' && (
             <ButtonLink look="quiet" href={paths.access(cluster, { account })}>
               {t('access:importInstead')}

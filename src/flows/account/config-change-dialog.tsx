@@ -3,10 +3,12 @@ import { streamUpdateOf } from '#domain/actions/commands/stream-update-of.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { withRealSettings } from '#domain/config/stream/temporary.ts';
 import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
-import { Dialog } from '#ui/dialog.tsx';
+import { literal } from '#text/literal.ts';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { nameInWidth } from '#widgets/text-width.ts';
 import { CommandDialog } from '#flows/command-dialog.tsx';
+import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 import { AccountQueryErrorNotice } from './account-query-error.tsx';
 
 interface StreamDialogProps {
@@ -15,8 +17,8 @@ interface StreamDialogProps {
 }
 
 interface ConfigChangeDialogProps extends StreamDialogProps {
-  /** Shown until the configuration has been read. */
   readonly title: string;
+  readonly label?: string;
   readonly change: (config: StreamConfig) => StreamConfig;
 }
 
@@ -25,19 +27,31 @@ const refreshIntervalMs = 2_000;
 
 export function SealDialog(props: StreamDialogProps) {
   const { t } = useTranslation();
+  const { name } = streamPlace(props.stream);
   return (
-    <ConfigChangeDialog {...props} title={t('messages:sealTitle')} change={(config) => ({ ...config, sealed: true })} />
+    <ConfigChangeDialog
+      {...props}
+      title={t('effects:seal.title', { name: literal(name) })}
+      label={t('effects:seal.confirm', { name: nameInWidth(name, 24) })}
+      change={(config) => ({ ...config, sealed: true })}
+    />
   );
 }
 
 /** Ends the temporary settings that an interrupted move has left. */
 export function SetBackDialog(props: StreamDialogProps) {
   const { t } = useTranslation();
-  return <ConfigChangeDialog {...props} title={t('moves:detour.setBack')} change={withRealSettings} />;
+  return (
+    <ConfigChangeDialog
+      {...props}
+      title={t('actions:title.streamUpdate', { name: literal(streamPlace(props.stream).name) })}
+      change={withRealSettings}
+    />
+  );
 }
 
 /** An update sends the whole configuration, so the leader's current one is refetched until the command is sent. */
-function ConfigChangeDialog({ stream, title, change, onClose }: ConfigChangeDialogProps) {
+function ConfigChangeDialog({ stream, title, label, change, onClose }: ConfigChangeDialogProps) {
   const { t } = useTranslation();
   const { answer, told: lastResult } = useAccountQueryWithLast(
     'streamConfig',
@@ -47,15 +61,15 @@ function ConfigChangeDialog({ stream, title, change, onClose }: ConfigChangeDial
   const { name, account } = streamPlace(stream);
   if (lastResult !== null) {
     const initial = streamUpdateOf(stream, lastResult.value, change);
-    return <CommandDialog initial={initial} name={name} targets={[]} onClose={onClose} />;
+    return <CommandDialog initial={initial} name={name} title={title} label={label} targets={[]} onClose={onClose} />;
   }
   return (
-    <Dialog place="drawer" title={title} closeLabel={t('ui:close')} onClose={onClose}>
+    <PlanDrawer target={{ stream }} title={title} onClose={onClose}>
       {answer === null || answer.ok ? (
         <Skeleton label={t('ui:loading')} lines={4} />
       ) : (
         <AccountQueryErrorNotice problem={answer.error} account={account} />
       )}
-    </Dialog>
+    </PlanDrawer>
   );
 }

@@ -17,14 +17,13 @@ import { useLowestVersion } from '#state/cluster/use-lowest-version.ts';
 import { useKeptState } from '#state/stored/kept-input.ts';
 import { literal } from '#text/literal.ts';
 import { formatList, joinFacts } from '#text/locale.ts';
-import { Button } from '#ui/button.tsx';
 import { CheckField, RadioField } from '#ui/choice-field.tsx';
 import { Select, TextField } from '#ui/field.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
-import { ConfirmCommandButton, PlanOrPlaceholder } from '#flows/command-run-parts.tsx';
-import { ConfirmationFields } from '#flows/confirmation-fields.tsx';
+import { CommandPlan } from '#flows/plan/command-plan.tsx';
+import { PlanPlace, targetOf } from '#flows/plan/plan-drawer.tsx';
 import { nothingTyped } from '#flows/typed-confirmation.ts';
 import { BackupSummary } from './backup-summary.tsx';
 import type { RestoreDestination } from './chosen-backup.tsx';
@@ -161,24 +160,15 @@ function RestorePlan({ place, canSend, facts, draft, onStart }: RestorePlanProps
   const command = restoreCommand(facts, draft, place);
   const [typed, setTyped] = useState(nothingTyped);
   const answer = usePlan(command);
-  const plan = answer?.ok === true ? answer.value : null;
   return (
-    <Panel title={t('restore:plan')}>
-      <div className="flex flex-col gap-4" data-testid="restore-plan">
-        <PlanOrPlaceholder answer={answer} />
-        {plan !== null && <ConfirmationFields plan={plan} typed={typed} onType={setTyped} />}
-        {plan !== null && (
-          <div className="flex flex-wrap items-center gap-3">
-            {canSend ? (
-              <ConfirmCommandButton plan={plan} command={command} typed={typed} onConfirm={onStart} />
-            ) : (
-              <Button look="primary" refused={t('client:connection.refused')}>
-                {t('actions:button.streamRestore')}
-              </Button>
-            )}
-            <span className="type-small text-text-3">{t('restore:stopHint')}</span>
-          </div>
-        )}
+    <Panel title={t('restore:plan')} right={<PlanPlace target={targetOf(command)} />}>
+      <div data-testid="restore-plan">
+        <CommandPlan
+          run={{ command, answer, typed, type: setTyped }}
+          obstacle={canSend ? undefined : t('client:connection.refused')}
+          reword={(text) => ({ ...text, changes: [...(text.changes ?? []), t('restore:stopHint')] })}
+          onConfirm={onStart}
+        />
       </div>
     </Panel>
   );

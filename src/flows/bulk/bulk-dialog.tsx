@@ -13,13 +13,17 @@ import { Select } from '#ui/field.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { StreamsOnDetour } from '#flows/copy-risk-notices.tsx';
+import { nameOfCopy, useCopiesOf } from '#flows/plan/dependents.ts';
+import { PlanRefusal } from '#flows/plan/plan-answer.tsx';
+import type { PlanTarget } from '#flows/plan/plan-drawer.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 import { ReplaceInstead } from '#flows/replacement/replace-instead.tsx';
 import { RunDialog, type RunDialogProps } from '#flows/run-dialog.tsx';
 import { RunNotice } from '#flows/run-notice.tsx';
 import { useTypedName } from '#flows/use-typed-name.tsx';
 import { VerifyFirst } from '#flows/verification/verify-first.tsx';
 import { LeftOut, StreamSteps } from './bulk-rows.tsx';
-import { describeBulk, detailOf, nameStreams } from './bulk-text.ts';
+import { describeBulk, detailOf, nameStreams, summaryOfBulk } from './bulk-text.ts';
 import { holdersOf } from './holders.ts';
 import { useBulkPlans, type BulkOrder } from './use-bulk-plans.ts';
 
@@ -66,11 +70,9 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
     allowed.flatMap(({ stream }, at) => (run?.states[at] && isStepDone(run.states[at]) ? [stream] : [])),
   );
   const left = order.streams.filter((stream) => !done.has(stream));
-  const consequences = describeBulk(
-    t,
-    action,
-    allowed.map(({ plan }) => plan),
-  );
+  const plans = allowed.map(({ plan }) => plan);
+  const copies = useCopiesOf(action.kind === 'streamDelete' ? allowed.map(({ stream }) => stream.key) : []);
+  const text = describeBulk(t, action, plans, copies.map(nameOfCopy));
   const wanted = bulkConfirmation(action, count);
   const isReady = run === null && isPlanned && count > 0;
   const typed = useTypedName(wanted ?? '');
@@ -85,7 +87,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
     question: () => ({
       action: action.kind,
       summary: joinSentences([
-        ...consequences,
+        ...summaryOfBulk(text),
         nameStreams(
           t,
           allowed.map(({ stream }) => stream),
@@ -98,7 +100,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
   function again(): RunDialogProps['again'] {
     if (run === null)
       return isPlanned && count < planned.length
-        ? { label: t('bulk:checkAgain'), isNext: false, plan: () => planAgain({}) }
+        ? { label: t('bulk:checkAgain'), isNext: count === 0, plan: () => planAgain({}) }
         : null;
     if (run.trouble || left.length === 0) return null;
     return { label: t('bulk:retry', { count: left.length }), isNext: true, plan: () => planAgain({ streams: left }) };
@@ -107,42 +109,61 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
   return (
     <RunDialog
       {...dialog}
+      target={targetOfStreams(streams)}
       title={t(`bulk:title.${action.kind}`, detailOf(action))}
       start={isReady ? startButton : null}
       again={again()}
       onClose={onClose}
     >
       <div className="flex flex-col gap-4" data-testid="bulk-plan">
-        {run === null && action.kind === 'streamScale' && (
-          <Select
-            label={t('streams:replicaCount')}
-            value={String(action.replicas)}
-            options={sizes}
-            onValue={(size) => planAgain({ action: { ...action, replicas: Number(size) } })}
+        {run === null && (
+          <PlanLayout
+            text={isReady ? text : null}
+            answer={
+              isPlanned ? (
+                count === 0 && inaccessible.length === 0 && <PlanRefusal reason={t('bulk:nothing')} announce />
+              ) : (
+                <p role="status">{t('bulk:planning', { done: planned.length, of: order.streams.length })}</p>
+              )
+            }
+            choices={
+              <>
+                {action.kind === 'streamScale' && (
+                  <Select
+                    label={t('streams:replicaCount')}
+                    value={String(action.replicas)}
+                    options={sizes}
+                    onValue={(size) => planAgain({ action: { ...action, replicas: Number(size) } })}
+                  />
+                )}
+                {action.kind === 'streamMove' && (
+                  <Select
+                    label={t('bulk:moveOff')}
+                    value={action.server}
+                    options={holdersOf(streams, isResponding).map((value) => ({ value, label: literal(value) }))}
+                    onValue={(server) => planAgain({ action: { ...action, server } })}
+                  />
+                )}
+              </>
+            }
+            subject={
+              isPlanned && (
+                <>
+                  <MissingAccess accounts={inaccessible} onConnected={() => planAgain({})} />
+                  <StreamsOnDetour
+                    streams={allowed.flatMap(({ stream, plan: { detour } }) => (detour ? [stream] : []))}
+                  />
+                  <LeftOut planned={planned} />
+                  {count < planned.length && action.kind === 'streamPeerRemove' && (
+                    <ReplaceInstead server={action.server} />
+                  )}
+                </>
+              )
+            }
+            confirmation={isReady && wanted !== null && typed.field}
+            folds={isReady && <VerifyFirst plans={plans} />}
           />
         )}
-        {run === null && action.kind === 'streamMove' && (
-          <Select
-            label={t('bulk:moveOff')}
-            value={action.server}
-            options={holdersOf(streams, isResponding).map((value) => ({ value, label: literal(value) }))}
-            onValue={(server) => planAgain({ action: { ...action, server } })}
-          />
-        )}
-        {!isPlanned && <p role="status">{t('bulk:planning', { done: planned.length, of: order.streams.length })}</p>}
-        {run === null && isPlanned && <MissingAccess accounts={inaccessible} onConnected={() => planAgain({})} />}
-        {isPlanned && count === 0 && inaccessible.length === 0 && (
-          <Notice tone="warn" title={t('bulk:nothing')} announce />
-        )}
-        {run === null && isPlanned && count < planned.length && action.kind === 'streamPeerRemove' && (
-          <ReplaceInstead server={action.server} />
-        )}
-        {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
-        {isReady && (
-          <StreamsOnDetour streams={allowed.flatMap(({ stream, plan: { detour } }) => (detour ? [stream] : []))} />
-        )}
-        {isReady && <VerifyFirst plans={allowed.map(({ plan }) => plan)} />}
-        {isReady && wanted !== null && typed.field}
         {run?.ended === false && !run.trouble && (
           <p role="status">{t('bulk:running', { done: done.size, of: count })}</p>
         )}
@@ -154,9 +175,18 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
             announce
           />
         )}
-        {isPlanned && <LeftOut planned={planned} />}
+        {run !== null && <LeftOut planned={planned} />}
         {isPlanned && <StreamSteps steps={allowed} states={run?.states ?? []} />}
       </div>
     </RunDialog>
   );
+}
+
+/** What they all share. Each row names the rest. */
+function targetOfStreams([first, ...others]: readonly StreamModel[]): PlanTarget {
+  if (first === undefined) return {};
+  return {
+    ...(others.every(({ account }) => account === first.account) && { account: first.account }),
+    ...(others.every(({ domain }) => domain === first.domain) && { domain: first.domain }),
+  };
 }

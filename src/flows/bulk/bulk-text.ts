@@ -5,6 +5,8 @@ import { formatBytes, formatCount } from '#text/format.ts';
 import { literal } from '#text/literal.ts';
 import { formatList } from '#text/locale.ts';
 import type { Translate } from '#ui/translate.ts';
+import { describeCutOff } from '#flows/asset-effect-text.ts';
+import type { PlanText } from '#flows/plan/plan-text.ts';
 import { describeLostPositions } from '#flows/removal-text.ts';
 
 const maxNamed = 10;
@@ -16,21 +18,52 @@ export function detailOf(action: BulkAction) {
   };
 }
 
-/** The consequences of the whole run, one sentence per entry. */
-export function describeBulk(t: Translate, action: BulkAction, plans: readonly Plan[]): readonly string[] {
+/** What the whole run does. `copies`: the other streams that mirror or source its streams. */
+export function describeBulk(
+  t: Translate,
+  action: BulkAction,
+  plans: readonly Plan[],
+  copies: readonly string[],
+): PlanText {
   const totals = bulkTotals(plans);
   const { kind } = action;
-  return [
-    t(`bulk:effect.${kind}`, { ...detailOf(action), count: plans.length }),
-    totals.replicasAdded > 0 &&
-      t('bulk:added', { count: totals.replicasAdded, bytes: formatBytes(totals.bytesCopied) }),
-    kind === 'streamScale' && totals.replicasRemoved > 0 && t('bulk:removed', { count: totals.replicasRemoved }),
-    kind === 'streamScale' && action.replicas === 1 && t('effects:singleReplica'),
-    (kind === 'streamPurge' || kind === 'streamDelete') && t('bulk:messagesLost', { count: totals.messagesLost }),
-    totals.consumersLost > 0 && t('bulk:consumersLost', { count: totals.consumersLost }),
-    ...describeLostPositions(t, plans),
-    totals.uncounted > 0 && t('bulk:uncounted', { count: totals.uncounted }),
-  ].filter((sentence) => sentence !== false);
+  const effect = t(`bulk:effect.${kind}`, { ...detailOf(action), count: plans.length });
+  const uncounted = totals.uncounted > 0 ? [t('bulk:uncounted', { count: totals.uncounted })] : [];
+  const details = [t('bulk:how')];
+  if (kind === 'streamPurge' || kind === 'streamDelete')
+    return {
+      loss: { tone: 'crit', title: t('bulk:messagesLost', { count: totals.messagesLost }), more: uncounted },
+      removed: [
+        effect,
+        ...(totals.consumersLost > 0 ? [t('bulk:consumersLost', { count: totals.consumersLost })] : []),
+      ],
+      clients: kind === 'streamDelete' ? [t('effects:publishersFail'), t('effects:consumersEnd')] : [],
+      risks: kind === 'streamDelete' ? describeCutOff(t, copies) : [],
+      details,
+    };
+  const { replicasAdded: added, replicasRemoved: removed } = totals;
+  const isSingle = kind === 'streamScale' && action.replicas === 1;
+  return {
+    loss: isSingle
+      ? { tone: 'warn', title: t('effects:leavesOne'), more: [t('effects:singleReplica')] }
+      : removed > 0 && plans.some(({ isByLeader }) => isByLeader)
+        ? { tone: 'unknown', title: t('effects:notCompared') }
+        : undefined,
+    changes: [
+      effect,
+      ...(added > 0 ? [t('bulk:added', { count: added, bytes: formatBytes(totals.bytesCopied) })] : []),
+      ...uncounted,
+    ],
+    removed: removed > 0 ? [t('bulk:removed', { count: removed })] : [],
+    clients: kind === 'streamScale' ? [] : [t('effects:leadersMove')],
+    risks: describeLostPositions(t, plans),
+    details,
+  };
+}
+
+/** For the host of a frame: all that is not folded, as one text. */
+export function summaryOfBulk({ loss, changes = [], removed = [], risks = [] }: PlanText): readonly string[] {
+  return [...changes, ...removed, ...(loss?.tone === 'crit' ? [loss.title] : []), ...(loss?.more ?? []), ...risks];
 }
 
 /** For the host of a frame, whose question cannot show the list. */

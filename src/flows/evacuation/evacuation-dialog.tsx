@@ -8,10 +8,11 @@ import { useEngine } from '#state/engine/engine-context.tsx';
 import { useRow } from '#state/engine/use-topic.ts';
 import { literal } from '#text/literal.ts';
 import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { PlanRefusal } from '#flows/plan/plan-answer.tsx';
+import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 import { EvacuationControls } from './evacuation-controls.tsx';
 import { BeforeStart, Progress } from './evacuation-parts.tsx';
 import { EvacuationTable } from './evacuation-table.tsx';
@@ -38,8 +39,17 @@ export function EvacuationDialog({ server, domain, verdict, onClose }: Evacuatio
   const known = useMemo(() => cluster && evacuation(cluster, server, domain, run), [cluster, server, domain, run]);
   const [pace, setPace] = useState<EvacuationPace>('paced');
   const [refused, setRefused] = useState<EvacuationAnswer | null>(null);
-  const isPending = cluster !== null && known !== null && run === null && known.remains.kind !== 'nothing';
-  const obstacle = isPending ? alarmBeforeStart(cluster, domain, known.rows) : null;
+  const isDriven = run?.state.kind === 'running' || run?.state.kind === 'cancelling';
+  const isIdle = cluster !== null && known !== null && !isDriven && known.remains.kind !== 'nothing';
+  const obstacle = isIdle ? alarmBeforeStart(cluster, domain, known.rows) : null;
+  const alarm = refused ?? obstacle;
+  const refusal = alarm !== null && (
+    <PlanRefusal
+      title={t(refused === null ? 'evacuate:cannotStart' : 'evacuate:refused')}
+      reason={describeEvacuationAlarm(t, alarm, nameOf)}
+      announce={refused !== null}
+    />
+  );
   const engine = useEngine();
   const ask = async (kind: EvacuationRequest['kind']) => {
     setRefused(null);
@@ -47,18 +57,17 @@ export function EvacuationDialog({ server, domain, verdict, onClose }: Evacuatio
     setRefused(answer.ok ? answer.value : { kind: 'notAvailable' });
   };
   return (
-    <Dialog
+    <PlanDrawer
+      target={{ server }}
       place="wide"
       title={t('evacuate:title', { server: literal(server) })}
-      closeLabel={t('evacuate:close')}
       onClose={onClose}
       actions={
         <>
           <Button onClick={onClose}>{t('evacuate:close')}</Button>
           {cluster?.link === 'live' && known !== null && (
             <EvacuationControls
-              place={{ server, domain }}
-              cluster={cluster}
+              isRefused={obstacle !== null}
               known={known}
               run={run}
               onAsk={(kind) => void ask(kind)}
@@ -76,22 +85,23 @@ export function EvacuationDialog({ server, domain, verdict, onClose }: Evacuatio
         </Notice>
       ) : (
         <div className="@container flex flex-col gap-4">
+          {isIdle && run === null ? (
+            <BeforeStart
+              server={server}
+              cluster={cluster}
+              known={known}
+              refusal={refusal}
+              pace={pace}
+              onPace={setPace}
+            />
+          ) : (
+            refusal
+          )}
           {verdict}
-          {refused !== null && (
-            <Notice tone="warn" title={t('evacuate:refused')} announce>
-              {describeEvacuationAlarm(t, refused, nameOf)}
-            </Notice>
-          )}
-          {refused === null && obstacle !== null && (
-            <Notice tone="warn" title={t('evacuate:cannotStart')}>
-              {describeEvacuationAlarm(t, obstacle, nameOf)}
-            </Notice>
-          )}
           <Progress known={known} run={run} />
-          {run === null && <BeforeStart server={server} cluster={cluster} known={known} pace={pace} onPace={setPace} />}
           <EvacuationTable server={server} rows={known.rows} />
         </div>
       )}
-    </Dialog>
+    </PlanDrawer>
   );
 }

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type {
   Evacuation,
   EvacuationCluster,
@@ -15,7 +16,9 @@ import { Notice } from '#ui/notice.tsx';
 import { Segmented } from '#ui/segmented.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { StreamsAtRisk, StreamsOnDetour } from '#flows/copy-risk-notices.tsx';
-import { countByPhase, describeEvacuationAlarm } from './evacuation-text.ts';
+import { PlanRefusal } from '#flows/plan/plan-answer.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
+import { countByPhase, describeEvacuationAlarm, hasWork } from './evacuation-text.ts';
 
 interface KnownProps {
   readonly known: Evacuation;
@@ -77,31 +80,39 @@ interface BeforeStartProps {
   readonly server: ServerName;
   readonly cluster: EvacuationCluster;
   readonly known: Evacuation;
+  readonly refusal: ReactNode;
   readonly pace: EvacuationPace;
   readonly onPace: (pace: EvacuationPace) => void;
 }
 
 /** Explains what will be done and offers the choice of pace. */
-export function BeforeStart({ server, cluster, known: { rows, remains }, pace, onPace }: BeforeStartProps) {
+export function BeforeStart({ server, cluster, known, refusal, pace, onPace }: BeforeStartProps) {
+  const { rows, remains } = known;
   const { t } = useTranslation();
   const fits = rows.length > 0 && rows.every(({ phase, detour }) => phase.kind === 'waits' && detour === undefined);
   const offersAll = fits && allHave(cluster.servers, 'evacuation');
-  return (
-    <div className="flex flex-col gap-2 text-text-2">
-      <p>{t('evacuate:lead', { server: literal(server), count: maxConcurrentMoves })}</p>
-      {remains.kind === 'left' && remains.leadsMeta && <p>{t('evacuate:metaFirst')}</p>}
-      {offersAll && (
-        <Segmented
-          label={t('evacuate:pace')}
-          current={pace}
-          options={[
-            { id: 'paced', label: t('evacuate:paced') },
-            { id: 'allAtOnce', label: t('evacuate:allAtOnce') },
-          ]}
-          onChoose={onPace}
-        />
-      )}
-      {offersAll && pace === 'allAtOnce' && <p>{t('evacuate:allAtOnceLead')}</p>}
+  const text = {
+    changes: [
+      t('evacuate:lead', { count: maxConcurrentMoves }),
+      ...(remains.kind === 'left' && remains.leadsMeta ? [t('evacuate:metaFirst')] : []),
+    ],
+    removed: [t('evacuate:removed', { server: literal(server) })],
+    clients: [t('effects:leadersMove')],
+    risks: offersAll && pace === 'allAtOnce' ? [t('evacuate:allAtOnceLead')] : [],
+  };
+  const choices = offersAll && (
+    <div>
+      <Segmented
+        label={t('evacuate:pace')}
+        current={pace}
+        options={[
+          { id: 'paced', label: t('evacuate:paced') },
+          { id: 'allAtOnce', label: t('evacuate:allAtOnce') },
+        ]}
+        onChoose={onPace}
+      />
     </div>
   );
+  const answer = refusal || (!hasWork(known) && <PlanRefusal reason={t('evacuate:nothing')} />);
+  return <PlanLayout text={answer ? null : text} answer={answer} choices={choices} />;
 }

@@ -1,4 +1,5 @@
 import type {
+  Evacuation,
   EvacuationAlarm,
   EvacuationCluster,
   EvacuationPhase,
@@ -114,4 +115,11 @@ const groups = {
 export function alarmBeforeStart(cluster: EvacuationCluster, domain: DomainName, rows: readonly EvacuationRow[]) {
   const moving = rows.filter(({ phase }) => phase.kind === 'moves' || phase.kind === 'fills');
   return alarmIn(cluster, domain, new Set(moving.map(({ stream }) => stream.key)));
+}
+
+/** Whether starting would move anything. */
+export function hasWork({ rows, remains }: Evacuation): boolean {
+  if (remains.kind === 'nothing') return false;
+  const leads = remains.kind === 'left' && remains.leadsMeta;
+  return leads || rows.some(({ phase }) => ['waits', 'moves', 'fills'].includes(phase.kind));
 }

@@ -15,7 +15,6 @@ import { fullName } from '#text/name-label.ts';
 import { paths } from '#text/paths.ts';
 import type { Translate } from '#text/translator.ts';
 import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
 import { Select } from '#ui/field.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
@@ -24,6 +23,7 @@ import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
 import { describeQueryFailure } from '#flows/account/failure-text.ts';
 import { GuardedButton } from '#flows/guard/guarded-button.tsx';
 import { useQuestion } from '#flows/guard/questions.ts';
+import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 
 const dayChoices = [1, 7, 14, 30, 90];
 const sizeChoices = [16, 64, 256, 1024, 10_240].map((mebibytes) => mebibytes * 1024 * 1024);
@@ -66,10 +66,9 @@ export function KeepDialog({ stream, onClose }: { readonly stream: StreamKey; re
     );
   };
   return (
-    <Dialog
-      place="drawer"
+    <PlanDrawer
+      target={{ stream }}
       title={t('failures:keep.title', names)}
-      closeLabel={t('actions:close')}
       onClose={onClose}
       actions={
         <>
@@ -122,7 +121,7 @@ export function KeepDialog({ stream, onClose }: { readonly stream: StreamKey; re
           <Notice tone="warn" title={describeKeepFailure(t, sent, names.kept)} announce />
         )}
       </div>
-    </Dialog>
+    </PlanDrawer>
   );
 }
 

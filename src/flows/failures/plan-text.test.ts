@@ -22,9 +22,7 @@ const none = { direct: [], skipped: {}, removable: 0, inDoubt: 0, mayRepeat: 0, 
 
 function warningsOf(plan: Partial<ResendPlan>) {
   const whole = { ...none, basis: '', messages: 10, publishing: [published], ...plan };
-  return describeResendPlan(englishTranslator(), whole, { isDirect: false, removesOriginals: true, rate: null })
-    .filter(({ isWarning }) => isWarning)
-    .map(({ text }) => text);
+  return describeResendPlan(englishTranslator(), whole, { isDirect: false, removesOriginals: true, rate: null }).risks;
 }
 
 it('warns of nothing if only the failed consumer gets the messages', () => {

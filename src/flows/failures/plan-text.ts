@@ -5,18 +5,14 @@ import { skipReasons } from '#domain/failures/tracked-message.ts';
 import { formatList, withLabel } from '#text/locale.ts';
 import type { Translate } from '#text/translator.ts';
 import { named } from '#flows/guard/questions.ts';
-export interface PlanSentence {
-  readonly text: string;
-  /** It tells of a duplicate, a removal, or messages that are left out. */
-  readonly isWarning: boolean;
-}
+import type { PlanText } from '#flows/plan/plan-text.ts';
 
 /** A plan has at most three notes: who gets a message twice, who else gets it, and what reaches nobody. */
 const topics = ['twice', 'elsewhere', 'nowhere'] as const;
 
 interface Sentence {
   readonly text: string;
-  readonly topic: (typeof topics)[number] | null;
+  readonly topic: (typeof topics)[number] | 'changes' | 'removed' | 'clients';
 }
 
 /** The others are counted. */
@@ -24,11 +20,14 @@ const maxNamedReceivers = 8;
 
 const streamText = (stream: StreamKey) => named(streamPlace(stream).name);
 const consumerText = (consumer: ConsumerKey) => named(consumerPlace(consumer).name);
-const plain = (text: string): Sentence => ({ text, topic: null });
-const warning = (topic: Sentence['topic'], text: string): Sentence => ({ text, topic });
+const on = (topic: Sentence['topic'], text: string): Sentence => ({ text, topic });
 
 /** Says who gets the messages, by which way, and what else changes. */
-export function describeResendPlan(t: Translate, plan: ResendPlan, choices: ResendChoices): readonly PlanSentence[] {
+export function describeResendPlan(
+  t: Translate,
+  plan: ResendPlan,
+  choices: ResendChoices,
+): Required<Pick<PlanText, 'changes' | 'removed' | 'clients' | 'risks'>> {
   const { publishing, direct, skipped, removable, inDoubt, mayRepeat, dueRemovals } = plan;
   const removals = removable + dueRemovals;
   const ifAny = (count: number, sentence: Sentence) => (count > 0 ? [sentence] : []);
@@ -37,28 +36,33 @@ export function describeResendPlan(t: Translate, plan: ResendPlan, choices: Rese
     ...direct
       .filter((one) => choices.isDirect && isOffered(one))
       .map(({ consumer, messages }) =>
-        plain(t('failures:plan.direct', { count: messages, consumer: consumerText(consumer) })),
+        on('changes', t('failures:plan.direct', { count: messages, consumer: consumerText(consumer) })),
       ),
     ...ifAny(
       removals,
-      plain(t(choices.removesOriginals ? 'failures:plan.removes' : 'failures:plan.leaves', { count: removals })),
+      on(
+        'removed',
+        t(choices.removesOriginals ? 'failures:plan.removes' : 'failures:plan.leaves', { count: removals }),
+      ),
     ),
-    ...ifAny(inDoubt, plain(t('failures:plan.inDoubt', { count: inDoubt }))),
-    ...ifAny(mayRepeat, warning('twice', t('failures:plan.mayRepeat', { count: mayRepeat }))),
+    ...ifAny(inDoubt, on('changes', t('failures:plan.inDoubt', { count: inDoubt }))),
+    ...ifAny(mayRepeat, on('twice', t('failures:plan.mayRepeat', { count: mayRepeat }))),
     ...skipReasons.flatMap((reason) => {
       const count = skipped[reason] ?? 0;
       return ifAny(
         count,
-        warning('nowhere', withLabel(t('failures:plan.skipped', { count }), t(`failures:skipped.${reason}`))),
+        on('nowhere', withLabel(t('failures:plan.skipped', { count }), t(`failures:skipped.${reason}`))),
       );
     }),
   ];
   const textsOn = (topic: Sentence['topic']) => sentences.filter((one) => one.topic === topic).map(({ text }) => text);
   const notes = topics.map(textsOn).filter((texts) => texts.length > 0);
-  return [
-    ...textsOn(null).map((text) => ({ text, isWarning: false })),
-    ...notes.map((texts) => ({ text: texts.join('\n'), isWarning: true })),
-  ];
+  return {
+    changes: textsOn('changes'),
+    removed: textsOn('removed'),
+    clients: textsOn('clients'),
+    risks: notes.map((texts) => texts.join('\n')),
+  };
 }
 
 function describePublishing(t: Translate, planned: PlannedPublishing): readonly Sentence[] {
@@ -67,19 +71,19 @@ function describePublishing(t: Translate, planned: PlannedPublishing): readonly 
   const receivers = planned.receivers.toSorted((a, b) => Number(a.duplicates > 0) - Number(b.duplicates > 0));
   const others = receivers.slice(maxNamedReceivers).map(({ consumer }) => consumerText(consumer));
   return [
-    plain(t('failures:plan.published', { count: messages, stream })),
+    on('changes', t('failures:plan.published', { count: messages, stream })),
     ...receivers.slice(0, maxNamedReceivers).map(({ consumer: key, messages: count, duplicates }) => {
       const consumer = consumerText(key);
-      if (duplicates === 0) return plain(t('failures:plan.receives', { count, consumer }));
-      if (duplicates === count) return warning('twice', t('failures:plan.duplicates', { count, consumer }));
-      return warning('twice', t('failures:plan.someDuplicates', { messages: count, duplicates, consumer }));
+      if (duplicates === 0) return on('clients', t('failures:plan.receives', { count, consumer }));
+      if (duplicates === count) return on('twice', t('failures:plan.duplicates', { count, consumer }));
+      return on('twice', t('failures:plan.someDuplicates', { messages: count, duplicates, consumer }));
     }),
-    ...(others.length === 0 ? [] : [warning('twice', t('failures:plan.others', { consumers: formatList(others) }))]),
-    ...(receivers.length === 0 ? [warning('nowhere', t('failures:plan.noReceiver', { stream }))] : []),
+    ...(others.length === 0 ? [] : [on('twice', t('failures:plan.others', { consumers: formatList(others) }))]),
+    ...(receivers.length === 0 ? [on('nowhere', t('failures:plan.noReceiver', { stream }))] : []),
     ...(copiedTo.length === 0
       ? []
-      : [warning('elsewhere', t('failures:plan.copiedTo', { streams: formatList(copiedTo.map(streamText)) }))]),
-    ...(isRepublished ? [warning('elsewhere', t('failures:plan.republished', { stream }))] : []),
+      : [on('elsewhere', t('failures:plan.copiedTo', { streams: formatList(copiedTo.map(streamText)) }))]),
+    ...(isRepublished ? [on('elsewhere', t('failures:plan.republished', { stream }))] : []),
   ];
 }
 

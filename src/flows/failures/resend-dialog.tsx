@@ -17,9 +17,10 @@ import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { useThrottled } from '#ui/use-throttled.ts';
 import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 import { type RunDialogProps, RunDialog } from '#flows/run-dialog.tsx';
 import { FailureTrouble } from './failure-trouble.tsx';
-import { describeResendPlan, type PlanSentence } from './plan-text.ts';
+import { describeResendPlan } from './plan-text.ts';
 import { type TypedTarget, targetOf, TargetFields, ResendFields } from './resend-fields.tsx';
 import { ResendProgress } from './resend-progress.tsx';
 import { useResend } from './use-resend.ts';
@@ -55,7 +56,8 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
   const [wasListed, setListed] = useState(false);
   if (run !== undefined && !wasListed) setListed(true);
   const plan = planning?.kind === 'ready' ? planning.plan : null;
-  const sentences = plan === null ? [] : describeResendPlan(t, plan, choices);
+  const text = plan && describeResendPlan(t, plan, choices);
+  const [account, another] = new Set(accountsOf(of));
   const isActive = run === undefined ? !wasListed : phaseOfRun(run) === 'active';
 
   function startButton({ basis, messages, dueRemovals, needsConnection }: ResendPlan): RunDialogProps['start'] {
@@ -74,7 +76,7 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
       refused: isBusy || settled !== typed ? t('failures:planning') : undefined,
       question: () => ({
         action: isReplay ? 'messagesReplay' : 'failuresResend',
-        summary: joinSentences(sentences.map(({ text }) => text)),
+        summary: joinSentences(text ? [...text.changes, ...text.clients, ...text.removed, ...text.risks] : []),
       }),
       onConfirm: () => void confirm(),
     };
@@ -83,6 +85,9 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
   return (
     <RunDialog
       title={t(isReplay ? 'failures:replayTitle' : 'failures:sendTitle')}
+      target={
+        of.kind === 'replay' ? { stream: of.stream } : account === undefined || another !== undefined ? {} : { account }
+      }
       stage={isPlanning ? 'plan' : isActive ? 'running' : 'ended'}
       start={plan && startButton(plan)}
       again={
@@ -95,21 +100,55 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
       onClose={onClose}
     >
       {isPlanning ? (
-        <div className="flex flex-col gap-4" data-testid="resend-plan" data-state={planning?.kind ?? 'none'}>
-          <p className="text-text-2">{t(isReplay ? 'failures:replayLead' : 'failures:sendLead')}</p>
-          {of.kind === 'replay' && runId === null && <TargetFields typed={typed} onChange={setTyped} />}
-          {plan !== null && (
-            <ResendFields plan={plan} choices={choices} onChange={(change) => setChoices({ ...choices, ...change })} />
-          )}
-          {trouble !== null && <FailureTrouble trouble={trouble} accounts={accountsOf(of)} />}
-          {source !== null && trouble === null && plan === null && (
-            <p role="status">
-              {planning?.kind === 'reading'
-                ? t('failures:reading', { done: planning.done, of: planning.of })
-                : t('failures:planning')}
-            </p>
-          )}
-          {plan !== null && <PlanSummary plan={plan} sentences={sentences} />}
+        <div data-testid="resend-plan" data-state={planning?.kind ?? 'none'}>
+          <PlanLayout
+            text={
+              plan &&
+              text && {
+                ...text,
+                loss: {
+                  tone: plan.messages === 0 ? 'unknown' : text.risks.length > 0 ? 'warn' : 'ok',
+                  title:
+                    plan.messages === 0
+                      ? t('failures:plan.nothing')
+                      : t('failures:plan.sends', { count: plan.messages }),
+                  more: [t(isReplay ? 'failures:replayLead' : 'failures:sendLead')],
+                },
+              }
+            }
+            answer={
+              trouble === null
+                ? source !== null &&
+                  plan === null && (
+                    <p role="status">
+                      {planning?.kind === 'reading'
+                        ? t('failures:reading', { done: planning.done, of: planning.of })
+                        : t('failures:planning')}
+                    </p>
+                  )
+                : plan === null && <FailureTrouble trouble={trouble} accounts={accountsOf(of)} />
+            }
+            choices={
+              <>
+                {of.kind === 'replay' && runId === null && <TargetFields typed={typed} onChange={setTyped} />}
+                {plan !== null && (
+                  <ResendFields
+                    plan={plan}
+                    choices={choices}
+                    onChange={(change) => setChoices({ ...choices, ...change })}
+                  />
+                )}
+              </>
+            }
+            subject={
+              plan && (
+                <>
+                  {trouble !== null && <FailureTrouble trouble={trouble} accounts={accountsOf(of)} />}
+                  <MissingAccess accounts={plan.needsConnection} />
+                </>
+              )
+            }
+          />
         </div>
       ) : run === undefined ? (
         wasListed && <Notice tone="unknown" title={t('runs:trouble.lost')} announce />
@@ -117,24 +156,6 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
         <ResendProgress run={run} isReplay={isReplay} onLeave={onClose} />
       )}
     </RunDialog>
-  );
-}
-
-function PlanSummary({ plan, sentences }: { readonly plan: ResendPlan; readonly sentences: readonly PlanSentence[] }) {
-  const { t } = useTranslation();
-  return (
-    <section className="flex flex-col gap-2" aria-live="polite">
-      <h3 className="type-label text-text-3">{t('failures:plan.title')}</h3>
-      {plan.messages === 0 && <p className="type-strong">{t('failures:plan.nothing')}</p>}
-      <ul className="flex list-disc flex-col gap-1 pl-5 wrap-anywhere marker:text-text-3 empty:hidden">
-        {sentences.map(({ text, isWarning }, index) => (
-          <li key={index} className={isWarning ? 'whitespace-pre-line text-warn-ink' : undefined}>
-            {text}
-          </li>
-        ))}
-      </ul>
-      <MissingAccess accounts={plan.needsConnection} />
-    </section>
   );
 }
 

@@ -87,7 +87,7 @@ function ConversionFields({ choices, onChange }: FieldsProps<ConversionChoices>)
       [clusters.find(({ id }) => id === cluster)?.label ?? cluster, domain, accountName].filter(Boolean).join(' / '),
     );
   return (
-    <div className="grid grid-cols-2 gap-3">
+    <div className="grid grid-cols-6 gap-x-3 gap-y-2 *:col-span-2 *:nth-[-n+2]:col-span-3">
       <TextField
         label={t('handovers:fields.name')}
         mono
@@ -118,7 +118,6 @@ function ConversionFields({ choices, onChange }: FieldsProps<ConversionChoices>)
         options={['1', '2', '3', '4', '5'].map((value) => ({ value, label: `R${value}` }))}
         onValue={(replicas) => onChange({ ...choices, replicas: Number(replicas) })}
       />
-      <p className="col-span-2 text-text-3">{t('handovers:fields.destinationHint')}</p>
     </div>
   );
 }

@@ -6,10 +6,10 @@ import { useEngine } from '#state/engine/engine-context.tsx';
 import { handoverOf, useHandovers } from '#state/handovers/use-handovers.ts';
 import { fullName } from '#text/name-label.ts';
 import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 import { PlanDialog } from './plan-dialog.tsx';
 import { ProgressDialog } from './progress-dialog.tsx';
 
@@ -42,7 +42,7 @@ export function HandoverDialog({ task, onClose }: HandoverDialogProps) {
     return <PlanDialog title={title} kind={task.kind} stream={stream} onStarted={follow} onClose={onClose} />;
   const close = <Button onClick={onClose}>{t('actions:close')}</Button>;
   return (
-    <Dialog place="drawer" title={title} closeLabel={t('actions:close')} onClose={onClose} actions={close}>
+    <PlanDrawer target={{ stream: task.stream }} title={title} onClose={onClose} actions={close}>
       {!isServed ? (
         <Notice tone="warn" title={t('handovers:needsService.title')}>
           {t('handovers:needsService.body')}
@@ -52,6 +52,6 @@ export function HandoverDialog({ task, onClose }: HandoverDialogProps) {
       ) : (
         <Skeleton label={t('ui:loading')} lines={6} />
       )}
-    </Dialog>
+    </PlanDrawer>
   );
 }

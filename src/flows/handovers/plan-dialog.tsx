@@ -6,14 +6,19 @@ import type { HandoverPlan, StartRefusal } from '#domain/handovers/plan.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { useEngine } from '#state/engine/engine-context.tsx';
 import { useRequest } from '#state/engine/queries.ts';
+import { useEndAccounts } from '#state/handovers/use-end-names.ts';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { useThrottled } from '#ui/use-throttled.ts';
+import { namesOfLeg } from '#widgets/handovers/handover-text.ts';
 import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { PlanRefusal } from '#flows/plan/plan-answer.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 import { RunDialog, type RunDialogProps } from '#flows/run-dialog.tsx';
 import { useTypedName } from '#flows/use-typed-name.tsx';
 import { ChoiceFields, firstChoices } from './choice-fields.tsx';
-import { PlanSummary } from './plan-summary.tsx';
+import { Obstacles } from './obstacles.tsx';
+import { checksOfHandover, describeHandover } from './plan-text.ts';
 import { describeTrouble } from './trouble-text.ts';
 
 interface PlanDialogProps {
@@ -46,6 +51,8 @@ export function PlanDialog({ title, kind, stream, onStarted, onClose }: PlanDial
   // Closing an old origin is urgent, and loses nothing.
   const needsName = choices.kind !== 'comeBack' || choices.until === 'mirror';
   const canStart = plan !== null && plan.obstacles.length === 0;
+  const figures = canStart ? plan.figures : null;
+  const names = namesOfLeg(plan?.legs[0], useEndAccounts());
   const isOutdated = settled !== choices || planning.isPlaceholderData || sent === 'waiting';
   const needsUser = trouble !== null && 'failure' in trouble && trouble.failure.kind === 'needsConnection';
 
@@ -60,6 +67,13 @@ export function PlanDialog({ title, kind, stream, onStarted, onClose }: PlanDial
     }
   }
 
+  function answerInstead() {
+    if (needsUser) return <MissingAccess accounts={[stream.account]} onConnected={() => void planning.refetch()} />;
+    if (trouble !== null) return <PlanRefusal reason={describeTrouble(t, trouble)} announce />;
+    if (plan === null) return <p role="status">{t('handovers:planning')}</p>;
+    return !canStart && <Obstacles kind={kind} stream={stream} plan={plan} />;
+  }
+
   const button: RunDialogProps['start'] = canStart
     ? {
         children: t(`handovers:start.${choices.kind === 'comeBack' ? choices.until : choices.kind}`),
@@ -71,6 +85,7 @@ export function PlanDialog({ title, kind, stream, onStarted, onClose }: PlanDial
   return (
     <RunDialog
       title={title}
+      target={{ stream: stream.key }}
       stage="plan"
       start={button}
       again={null}
@@ -78,19 +93,17 @@ export function PlanDialog({ title, kind, stream, onStarted, onClose }: PlanDial
       onControl={onClose}
       onClose={onClose}
     >
-      <div
-        className="flex flex-col gap-4 wrap-anywhere"
-        data-testid="handover-plan"
-        data-state={canStart && !isOutdated ? 'ready' : 'waiting'}
-      >
-        <p className="text-text-2">{t(`handovers:lead.${kind}`)}</p>
-        <ChoiceFields choices={choices} plan={plan} onChange={setChoices} />
-        {answer === undefined && <p role="status">{t('handovers:planning')}</p>}
-        {needsUser && <MissingAccess accounts={[stream.account]} onConnected={() => void planning.refetch()} />}
-        {trouble !== null && !needsUser && <Notice tone="warn" title={describeTrouble(t, trouble)} announce />}
-        {plan !== null && <PlanSummary plan={plan} />}
-        {canStart && needsName && typed.field}
-        {sent !== null && sent !== 'waiting' && <Notice tone="warn" title={describeTrouble(t, sent)} announce />}
+      <div data-testid="handover-plan" data-state={canStart && !isOutdated ? 'ready' : 'waiting'}>
+        <PlanLayout
+          text={plan && figures && describeHandover(t, plan, figures, names)}
+          answer={answerInstead()}
+          choices={<ChoiceFields choices={choices} plan={plan} onChange={setChoices} />}
+          subject={
+            sent !== null && sent !== 'waiting' && <Notice tone="warn" title={describeTrouble(t, sent)} announce />
+          }
+          checks={figures ? checksOfHandover(t, figures) : []}
+          confirmation={canStart && needsName && typed.field}
+        />
       </div>
     </RunDialog>
   );

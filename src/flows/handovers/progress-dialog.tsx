@@ -14,12 +14,12 @@ import { formatList } from '#text/locale.ts';
 import { paths } from '#text/paths.ts';
 import type { Translate } from '#text/translator.ts';
 import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
 import { Mark } from '#ui/mark.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { describeWhereabouts, namesOfLeg } from '#widgets/handovers/handover-text.ts';
 import { CommandButton } from '#flows/command-button.tsx';
+import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 import { describeTrouble } from './trouble-text.ts';
 
 interface ProgressDialogProps {
@@ -87,7 +87,7 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
     </>
   );
   return (
-    <Dialog place="drawer" title={title} closeLabel={t('actions:close')} onClose={onClose} actions={actions}>
+    <PlanDrawer target={{ stream: handover.stream }} title={title} onClose={onClose} actions={actions}>
       <div className="flex flex-col gap-4 wrap-anywhere" data-testid="handover" data-state={state}>
         {isStale && <Notice tone="unknown" title={t('handovers:stale')} announce />}
         <div role="status">
@@ -128,7 +128,7 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
         )}
         {(state === 'running' || state === 'takingBack') && <p className="text-text-2">{t('runs:goesOn')}</p>}
       </div>
-    </Dialog>
+    </PlanDrawer>
   );
 }
 

@@ -8,6 +8,8 @@ import { Notice } from '#ui/notice.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
+import { PlanAnswer, PlanRefusal } from '#flows/plan/plan-answer.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 import { RunDialog } from '#flows/run-dialog.tsx';
 import { LeaderStepRow } from './leader-step-row.tsx';
 import { RunNotice } from '#flows/run-notice.tsx';
@@ -28,25 +30,31 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const shown = agreed ?? { plan, steps, states: [], ended: false };
   const isTooOld = away === null && !steers;
   const lacksAccess = !isTooOld && inaccessible.length > 0;
-  const refused = describeRefusal();
-
-  function describeRefusal(): string | null {
-    if (!loaded) return t('actions:planning');
-    if (isTooOld) return t('leaders:tooOld');
-    if (steps.length > 0) return null;
-    return t(lacksAccess ? 'access:needed' : 'leaders:nothing');
-  }
+  const answer = isTooOld ? (
+    <PlanRefusal reason={t('leaders:tooOld')} />
+  ) : (
+    steps.length === 0 &&
+    (lacksAccess ? <MissingAccess accounts={inaccessible} /> : <PlanAnswer tone="ok" title={t('leaders:nothing')} />)
+  );
+  const text = {
+    changes: [t(away === null ? 'leaders:balanceLead' : 'leaders:awayLead'), ...(metaLeads ? [t('leaders:meta')] : [])],
+    clients: [t('effects:leadersMove')],
+  };
 
   return (
     <RunDialog
       {...dialog}
       title={t(away === null ? 'leaders:balanceTitle' : 'leaders:awayTitle', { server: literal(away ?? '') })}
-      start={{
-        children: t('leaders:start', { count: steps.length }),
-        refused: refused ?? undefined,
-        question: () => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) }),
-        onConfirm: () => void start(away, { plan, steps }),
-      }}
+      target={away === null ? {} : { server: away }}
+      start={
+        !loaded || answer
+          ? null
+          : {
+              children: t('leaders:start', { count: steps.length }),
+              question: () => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) }),
+              onConfirm: () => void start(away, { plan, steps }),
+            }
+      }
       again={stateOf(agreed) === 'stopped' ? { label: t('runs:resume'), isNext: true, plan: reset } : null}
       onClose={onClose}
     >
@@ -57,9 +65,13 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
           data-state={stateOf(agreed)}
           data-unread={unread}
         >
-          <p>{t(away === null ? 'leaders:balanceLead' : 'leaders:awayLead')}</p>
-          {lacksAccess && agreed === null && <MissingAccess accounts={inaccessible} />}
-          {refused !== null && !lacksAccess && agreed === null && <Notice tone="ok" title={refused} />}
+          {agreed === null && (
+            <PlanLayout
+              text={answer ? null : text}
+              answer={answer}
+              subject={!answer && lacksAccess && <MissingAccess accounts={inaccessible} />}
+            />
+          )}
           <RunNotice run={agreed} />
           {agreed?.ended === true && !agreed.trouble && <Ended agreed={agreed} />}
           <ul className="flex flex-col">
@@ -84,7 +96,6 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
           {shown.plan.stayingConsumers > 0 && (
             <p className="text-text-2">{t('leaders:stayingConsumers', { count: shown.plan.stayingConsumers })}</p>
           )}
-          {metaLeads && agreed === null && <p className="text-text-2">{t('leaders:meta')}</p>}
           {shown.plan.moves.length > 0 && steers && <Loads plan={shown.plan} />}
         </div>
       ) : (

@@ -7,8 +7,9 @@ import { Notice } from '#ui/notice.tsx';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { HostStep } from '#flows/maintenance/host-step.tsx';
-import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '#flows/command-run-parts.tsx';
-import { ConfirmationFields } from '#flows/confirmation-fields.tsx';
+import { OutcomeView, SendingStatus } from '#flows/command-run-parts.tsx';
+import { CommandPlan } from '#flows/plan/command-plan.tsx';
+import { PlanPlace } from '#flows/plan/plan-drawer.tsx';
 import { useCommandRun, type CommandRunState } from '#flows/use-command-run.ts';
 import { AddServer } from './add-server.tsx';
 
@@ -43,7 +44,7 @@ export function AwayView({ away }: { readonly away: AwayServer }) {
           {target.kind === 'server' && <HostStep task="start" server={target.name} mode="restart" />}
         </div>
       </Panel>
-      <Panel title={t('replace:gone.title')}>
+      <Panel title={t('replace:gone.title')} right={<PlanPlace target={{ domain }} />}>
         <div data-testid="removal" className="flex flex-col gap-3">
           {homeless.length > 0 && !isWithout ? (
             <>
@@ -68,11 +69,8 @@ export function AwayView({ away }: { readonly away: AwayServer }) {
 }
 
 /** The page moves on once the meta group shows the removal, so an outcome stays only if it is a failure. */
-function Removal({
-  run: { command, answer, plan, phase, typed, type, send, again },
-}: {
-  readonly run: CommandRunState;
-}) {
+function Removal({ run }: { readonly run: CommandRunState }) {
+  const { phase, send, again } = run;
   const { t } = useTranslation();
   if (phase.kind === 'sending') return <SendingStatus isSent={phase.isSent} />;
   if (phase.kind === 'done')
@@ -84,22 +82,5 @@ function Removal({
         </div>
       </>
     );
-  return (
-    <>
-      <PlanOrPlaceholder answer={answer} />
-      {plan !== null && (
-        <>
-          <ConfirmationFields plan={plan} typed={typed} onType={type} />
-          <div>
-            <ConfirmCommandButton
-              plan={plan}
-              command={command}
-              typed={typed}
-              onConfirm={(agreed) => void send(agreed)}
-            />
-          </div>
-        </>
-      )}
-    </>
-  );
+  return <CommandPlan run={run} onConfirm={(agreed) => void send(agreed)} />;
 }

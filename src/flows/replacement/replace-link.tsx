@@ -12,10 +12,11 @@ interface ReplaceLinkProps {
   readonly server: string;
   /** `false` where the page is about this server alone. */
   readonly isNamed?: boolean;
+  readonly look?: 'normal' | 'primary';
 }
 
 /** Leads to the replacement of a server that is down. */
-export function ReplaceLink({ server, isNamed = true }: ReplaceLinkProps) {
+export function ReplaceLink({ server, isNamed = true, look = 'normal' }: ReplaceLinkProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const level = useLevel();
@@ -25,7 +26,7 @@ export function ReplaceLink({ server, isNamed = true }: ReplaceLinkProps) {
     known === undefined || (known.jetstream !== false && metas.some(({ domain }) => domain === known.domain));
   if (!useMayRun('serverRemove') || level === 'account' || !isClustered) return null;
   return (
-    <ButtonLink href={paths.replace(key, server)}>
+    <ButtonLink look={look} href={paths.replace(key, server)}>
       {isNamed ? t('replace:linkNamed', { server: nameInWidth(server, 24) }) : t('replace:link')}
     </ButtonLink>
   );

@@ -8,6 +8,7 @@ import { useEngine } from '#state/engine/engine-context.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { PlanRefusal } from '#flows/plan/plan-answer.tsx';
 import { RunDialog } from '#flows/run-dialog.tsx';
 import { SpreadPlanView, SpreadProgress } from './spread-views.tsx';
 import { useSpreadPlan } from './use-spread-plan.ts';
@@ -43,7 +44,6 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
   const phase = run && phaseOfRun(run);
   const startButton = plan && {
     children: label,
-    refused: refusal ?? undefined,
     question: () => ({ action: 'streamMove', summary: label }) as const,
     onConfirm: () => void start(plan),
   };
@@ -52,8 +52,13 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
     <RunDialog
       title={t('spread:title')}
       stage={phase === undefined ? 'plan' : phase === 'active' ? 'running' : 'ended'}
-      start={count > 0 ? startButton : null}
-      again={{ label: t(phase === 'idle' ? 'runs:resume' : 'bulk:checkAgain'), isNext: phase === 'idle', plan: again }}
+      target={{}}
+      start={count > 0 && refusal === null ? startButton : null}
+      again={{
+        label: t(phase === 'idle' ? 'runs:resume' : 'bulk:checkAgain'),
+        isNext: phase === 'idle' || (phase === undefined && refusal !== null),
+        plan: again,
+      }}
       controls={run?.controls ?? []}
       onControl={(control) => void (run && controlRun(engine, run, control))}
       onClose={onClose}
@@ -64,11 +69,12 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
         ) : (
           <>
             {trouble && <Notice tone="warn" title={t(`runs:trouble.${trouble}`)} announce />}
-            {refusal !== null && <Notice tone="warn" title={refusal} announce />}
             {plan ? (
-              <SpreadPlanView plan={plan} />
+              <SpreadPlanView plan={plan} refusal={refusal} />
+            ) : refusal === null ? (
+              <Skeleton label={t('actions:planning')} lines={6} />
             ) : (
-              refusal === null && <Skeleton label={t('actions:planning')} lines={6} />
+              <PlanRefusal reason={refusal} announce />
             )}
           </>
         )}

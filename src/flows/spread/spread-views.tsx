@@ -14,62 +14,74 @@ import { Status } from '#widgets/status.tsx';
 import { stepStatus } from '#widgets/step-status.ts';
 import { StreamPath } from '#flows/bulk/bulk-rows.tsx';
 import { StreamsAtRisk, StreamsOnDetour } from '#flows/copy-risk-notices.tsx';
+import { Fold } from '#flows/plan/fold.tsx';
+import { PlanAnswer, PlanRefusal } from '#flows/plan/plan-answer.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 
 const row = 'flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5';
 
-export function SpreadPlanView({ plan }: { readonly plan: SpreadPlan }) {
+export function SpreadPlanView({ plan, refusal }: { readonly plan: SpreadPlan; readonly refusal: string | null }) {
   const { moves, before, after, isEven, unfit, atRisk, detours } = plan;
   const { t } = useTranslation();
   const count = moves.length;
   const bytes = formatBytes(moves.reduce((sum, { stream }) => sum + bytesOfReplica(stream), 0));
   const elections = moves.filter(({ stream, from }) => leaderOf(stream) === from).length;
   const notes = [
-    count > 0 && t('spread:how'),
-    elections > 0 && t('spread:elections', { count: elections }),
     !isEven && count >= maxReplicaMoves && t('spread:more'),
     // Streams that are left out may be the whole reason.
     !isEven && count < maxReplicaMoves && atRisk.length === 0 && t('spread:uneven'),
     unfit > 0 && t('spread:unfit', { count: unfit }),
   ].filter((note) => note !== false);
+  const text = {
+    changes: [t('spread:lead', { count, bytes })],
+    removed: [t('spread:removed')],
+    clients: [elections > 0 ? t('effects:leadersMove') : t('effects:nothing')],
+    details: [t('spread:how')],
+  };
+  const none = <PlanAnswer tone={isEven ? 'ok' : 'unknown'} title={t(isEven ? 'spread:even' : 'spread:none')} />;
   return (
-    <>
-      <p className="type-strong">
-        {count > 0 ? t('spread:lead', { count, bytes }) : t(isEven ? 'spread:even' : 'spread:none')}
-      </p>
-      <Loads
-        columns={
-          count > 0
-            ? [
-                [t('leaders:before'), before],
-                [t('leaders:after'), after],
-              ]
-            : [[t('maintenance:comparison.now'), before]]
-        }
-      />
-      {notes.map((note) => (
-        <p key={note} className="text-text-2">
-          {note}
-        </p>
-      ))}
-      <StreamsOnDetour streams={detours} />
-      {(count > 0 || !isEven) && <StreamsAtRisk streams={atRisk} />}
-      {count > 0 && (
-        <details>
-          <summary className="py-0.5 text-text-2">{t('runs:steps')}</summary>
-          <ul className="pt-2">
-            {moves.map(({ stream, from, to }) => (
-              <li key={`${stream.key} ${from}`} className={row}>
-                <StreamPath stream={stream} />
-                <span className="text-text-2">
-                  <Name text={from} among="server" /> → <Name text={to} among="server" /> ·{' '}
-                  {formatBytes(bytesOfReplica(stream))}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </details>
-      )}
-    </>
+    <PlanLayout
+      text={count > 0 && refusal === null ? text : null}
+      answer={refusal === null ? count === 0 && none : <PlanRefusal reason={refusal} announce />}
+      subject={
+        <>
+          <Loads
+            columns={
+              count > 0
+                ? [
+                    [t('leaders:before'), before],
+                    [t('leaders:after'), after],
+                  ]
+                : [[t('maintenance:comparison.now'), before]]
+            }
+          />
+          {notes.map((note) => (
+            <p key={note} className="text-text-2">
+              {note}
+            </p>
+          ))}
+          <StreamsOnDetour streams={detours} />
+          {(count > 0 || !isEven) && <StreamsAtRisk streams={atRisk} />}
+        </>
+      }
+      folds={
+        count > 0 && (
+          <Fold title={t('runs:steps')}>
+            <ul>
+              {moves.map(({ stream, from, to }) => (
+                <li key={`${stream.key} ${from}`} className={row}>
+                  <StreamPath stream={stream} />
+                  <span className="text-text-2">
+                    <Name text={from} among="server" /> → <Name text={to} among="server" /> ·{' '}
+                    {formatBytes(bytesOfReplica(stream))}
+                  </span>
+                </li>
+              ))}
+            </ul>
+          </Fold>
+        )
+      }
+    />
   );
 }
 

@@ -3,6 +3,7 @@ import type { Plan } from '#domain/actions/commands/command.ts';
 import { useVerifications } from '#state/cluster/use-verifications.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { Fold } from '#flows/plan/fold.tsx';
 import { Verifier } from './verifier.tsx';
 
 /** Offers a verification before plans that discard replicas, and shows the one that has stopped a plan. */
@@ -24,14 +25,13 @@ function Offer({ streams }: { readonly streams: readonly StreamKey[] }) {
   const differs = useVerifications(streams).some(({ comparison }) => Boolean(comparison?.faults.length));
   const isOpen = isOpened || differs;
   return (
-    <details open={isOpen} onToggle={(event) => setOpened(event.currentTarget.open)}>
-      <summary className="py-0.5">{t('verify:first')}</summary>
+    <Fold title={t('verify:first')} open={isOpen} onToggle={(event) => setOpened(event.currentTarget.open)}>
       {isOpen && (
-        <div className="flex flex-col gap-3 pt-2">
+        <>
           <p className="text-text-2">{t('verify:before')}</p>
           <Verifier streams={streams} isInPlan />
-        </div>
+        </>
       )}
-    </details>
+    </Fold>
   );
 }

@@ -1,7 +1,6 @@
 import type { ChangeMark } from '#domain/config/schema/diff.ts';
 import type { ConfigFields } from '#domain/config/schema/field.ts';
 import { Mark } from '#ui/mark.tsx';
-import { Panel } from '#ui/panel.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { describeConfigValue } from './config-value-text.ts';
 import { FieldTable } from './field-table.tsx';
@@ -27,27 +26,23 @@ interface DifferencesProps {
 export function Differences({ fields, texts, against, differences }: DifferencesProps) {
   const { t } = useTranslation();
   const isEdit = against === 'present';
-  return (
-    <Panel title={t(isEdit ? 'wizard:review.changes' : 'wizard:review.differs')} padding="none">
-      {differences.length === 0 ? (
-        <p className="px-3 py-2 text-text-2">{t(isEdit ? 'wizard:review.same' : 'wizard:review.nothing')}</p>
-      ) : (
-        <FieldTable
-          id="wizard-differences"
-          heads={[
-            t('wizard:review.field'),
-            t(isEdit ? 'wizard:review.before' : 'wizard:review.standard'),
-            t(isEdit ? 'wizard:review.after' : 'wizard:review.value'),
-          ]}
-          rows={differences.flatMap(({ field, before, after, mark }) => {
-            const shape = fields[field];
-            if (shape === undefined) return [];
-            const cells = [before, after].map((value) => describeConfigValue(t, texts, field, shape, value));
-            return [{ field, label: <Label text={texts.label(field)} mark={mark} />, cells, mark: mark.kind }];
-          })}
-        />
-      )}
-    </Panel>
+  return differences.length === 0 ? (
+    <p className="text-text-2">{t(isEdit ? 'wizard:review.same' : 'wizard:review.nothing')}</p>
+  ) : (
+    <FieldTable
+      id="wizard-differences"
+      heads={[
+        t('wizard:review.field'),
+        t(isEdit ? 'wizard:review.before' : 'wizard:review.standard'),
+        t(isEdit ? 'wizard:review.after' : 'wizard:review.value'),
+      ]}
+      rows={differences.flatMap(({ field, before, after, mark }) => {
+        const shape = fields[field];
+        if (shape === undefined) return [];
+        const cells = [before, after].map((value) => describeConfigValue(t, texts, field, shape, value));
+        return [{ field, label: <Label text={texts.label(field)} mark={mark} />, cells, mark: mark.kind }];
+      })}
+    />
   );
 }
 

@@ -24,7 +24,7 @@ export function FieldTable({ id, heads, rows }: FieldTableProps) {
         <thead>
           <tr className="type-label text-text-3">
             {heads.map((head) => (
-              <th key={head} className="px-3 py-1.5 font-normal">
+              <th key={head} className="py-1.5 pr-3 font-normal">
                 {head}
               </th>
             ))}
@@ -33,11 +33,11 @@ export function FieldTable({ id, heads, rows }: FieldTableProps) {
         <tbody>
           {rows.map(({ field, label, cells, mark }) => (
             <tr key={field} className="border-t border-line align-top" data-field-name={field} data-mark={mark}>
-              <th scope="row" className="px-3 py-1.5 type-strong">
+              <th scope="row" className="py-1.5 pr-3 type-strong">
                 {label}
               </th>
               {cells.map((cell, index) => (
-                <td key={heads[index + 1]} className="px-3 py-1.5 wrap-anywhere text-text-2 last:text-text">
+                <td key={heads[index + 1]} className="py-1.5 pr-3 wrap-anywhere text-text-2 last:text-text">
                   {cell}
                 </td>
               ))}

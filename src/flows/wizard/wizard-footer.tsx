@@ -1,31 +1,8 @@
-import { createContext, use, type ReactNode } from 'react';
-import { createPortal } from 'react-dom';
 import { withLabel } from '#text/locale.ts';
 import { Button, ButtonLink } from '#ui/button.tsx';
 import { Mark } from '#ui/mark.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import type { WizardStep } from './steps.tsx';
-
-/** The footer's element. */
-export const FooterSlot = createContext<HTMLElement | null>(null);
-
-/** Puts the buttons of the review into the footer. */
-export function InFooter({ children }: { readonly children: ReactNode }) {
-  const slot = use(FooterSlot);
-  if (slot === null) return null;
-  return createPortal(
-    // They take the place of the link to the review, so a double click on that must not press them.
-    <div
-      className="contents"
-      onClickCapture={(event) => {
-        if (event.detail > 1) event.stopPropagation();
-      }}
-    >
-      {children}
-    </div>,
-    slot,
-  );
-}
 
 interface WizardFooterProps {
   readonly step: WizardStep;

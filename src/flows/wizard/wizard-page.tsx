@@ -2,6 +2,7 @@ import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 
 import { FormProvider } from 'react-hook-form';
 import type { ConfigFields } from '#domain/config/schema/field.ts';
 import { Button } from '#ui/button.tsx';
+import { FooterSlot } from '#ui/footer-slot.tsx';
 import { isByKey } from '#ui/keep-focus.ts';
 import { Message } from '#ui/message.tsx';
 import { Notice } from '#ui/notice.tsx';
@@ -16,7 +17,7 @@ import { FieldGrid, GroupList } from './form/group-list.tsx';
 import { fieldOf } from './form/path.ts';
 import { ProblemSummary } from './form/problem-summary.tsx';
 import { createSteps, focusStep, plainSteps, StepBar, type WizardStep } from './steps.tsx';
-import { FooterSlot, WizardFooter } from './wizard-footer.tsx';
+import { WizardFooter } from './wizard-footer.tsx';
 import type { WizardForm } from './wizard-form.ts';
 
 /** What the screen that opens a wizard decides. */
@@ -39,7 +40,7 @@ interface WizardPageProps extends WizardScreenProps {
   /** Fields of the first page. */
   readonly essentials: readonly string[];
   readonly gaps: readonly string[];
-  readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'isTouched' | 'restoredAt' | 'undo' | 'restart'>;
+  readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'config' | 'isTouched' | 'restoredAt' | 'undo' | 'restart'>;
   readonly review: ReactNode;
   /** Shown next to the form: possible placement and storage estimates. */
   readonly aside: ReactNode;
@@ -52,7 +53,7 @@ export function WizardPage(props: WizardPageProps) {
   const [search, setSearch] = useState('');
   const [hasTried, setHasTried] = useState(false);
   // A form that nobody has typed in or tried to leave shows no errors.
-  const frame = { ...props.frame, isTouched: wizard.isTouched || hasTried || step === 'review' };
+  const frame = { ...props.frame, values: wizard.config, isTouched: wizard.isTouched || hasTried || step === 'review' };
   const wanted = useRef<string | null>(null);
   useEffect(() => {
     if (wanted.current !== null && focusField(wanted.current)) wanted.current = null;

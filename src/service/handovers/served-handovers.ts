@@ -5,11 +5,9 @@ import { siteOf } from '#commands/handovers/site.ts';
 import type { Ops } from '#contract/contract.ts';
 import { withSuccessor } from '#domain/actions/expected/successor.ts';
 import { keepMapIdentity } from '#domain/base/equality.ts';
-import { accountInKey, type AccountId, type StreamKey } from '#domain/base/ids.ts';
+import { accountInKey, type StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
-import { allOpenConnections, isLeafNode } from '#domain/cluster/model/client-list.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import { likelyPullers } from '#domain/cluster/model/likely-workers.ts';
 import { successorOf } from '#domain/cluster/model/previous-copy.ts';
 import { moveFailures } from '#domain/failures/move-failures.ts';
 import { isBeforeSwitch, isOver } from '#domain/handovers/course.ts';
@@ -22,7 +20,6 @@ import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
 import { ExpectedModule } from '#engine/modules/expected/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
-import { UsageModule } from '#engine/modules/usage/module.ts';
 import { notAvailable, type OpHandler, type OpHandlers } from '#engine/serving/op-server.ts';
 import { noRows, type TopicRows } from '#engine/session/engine-view.ts';
 import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
@@ -139,21 +136,9 @@ export class ServedHandovers implements EngineModule {
       handOn: (record) => this.#handOn(record),
       linksOf: (stream) => modules.get(BalancesModule).book.copies.of(stream, model()),
       noteOf: (mirror) => this.#notes?.of(mirror),
-      clientsOf: (account) => this.#clientsOf(account),
       onChange,
       onError,
     };
-  }
-
-  async #clientsOf(account: AccountId): Promise<readonly string[] | null> {
-    const listed = await this.context.modules.get(UsageModule).finder.clients({ ...allOpenConnections, account });
-    if (!listed.ok || listed.value.isCut) return null;
-    return likelyPullers(
-      listed.value.clients.filter((client) => !isLeafNode(client)),
-      '',
-    ).map(({ name, clients: [{ user, language, ip }] }) =>
-      [name ?? user ?? ip, ...(language === null ? [] : [`(${language})`])].join(' '),
-    );
   }
 
   async #destinations(host: Host, person: string): Promise<readonly DestinationAccount[]> {

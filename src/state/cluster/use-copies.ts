@@ -5,7 +5,7 @@ import { useRows } from '#state/engine/use-topic.ts';
 
 const toStale = oncePer(toStaleCopy);
 
-/** The mirrors and sources into and out of one stream, or all. */
-export function useCopies(filter: { readonly stream?: StreamKey } = {}) {
+/** The mirrors and sources into and out of one stream, or all. With `null`, nothing is watched. */
+export function useCopies(filter: { readonly stream?: StreamKey } | null = {}) {
   return useRows('copies', filter, toStale);
 }

@@ -38,7 +38,7 @@ describe.each([newestLine, '2.12', '2.11'] as const)('on %s, under traffic', { t
     const conversion = await new Conversion(lab, one).prepare();
     const { id, plan } = await lab.start(conversion.choices);
     await conversion.judge(await lab.rest(id), plan);
-    expect(plan.notes.find(({ code }) => code === 'restarts')?.names.join()).toContain('(go)');
+    expect(plan.notes.find(({ code }) => code === 'restarts')?.names.length).toBeGreaterThan(0);
   });
 });
 

@@ -66,14 +66,16 @@ export function ConsumerReview({ stream, wizard, context, commandOf }: ConsumerR
   });
   return (
     <>
-      <Differences
-        fields={consumerFields}
-        texts={texts}
-        against={edited === null ? 'defaults' : 'present'}
-        differences={differences}
-      />
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
       <SendPanel
+        differences={
+          <Differences
+            fields={consumerFields}
+            texts={texts}
+            against={edited === null ? 'defaults' : 'present'}
+            differences={differences}
+          />
+        }
         command={command}
         refusal={isRefused(problems) ? t('wizard:problems.fix') : isNameless ? t('wizard:consumer.nameless') : null}
         onProgress={wizard.progress}

@@ -7,6 +7,7 @@ import { validateConsumer } from '#domain/config/consumer/validate.ts';
 import { locksOf } from '#domain/config/form/field-locks.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { commaProblems } from '#flows/wizard/form/comma-problems.ts';
 import { shownProblems } from '#flows/wizard/form/problems.ts';
 import type { WizardForm } from '#flows/wizard/wizard-form.ts';
 import { WizardPage, type WizardScreenProps } from '#flows/wizard/wizard-page.tsx';
@@ -35,10 +36,16 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
   const { t } = useTranslation();
   const texts = useMemo(() => consumerFormTexts(t), [t]);
   const { context, gaps } = useConsumerContext(stream, streamConfig, edited);
-  const { config, faults, isDone } = wizard;
+  const { config, base, faults, isDone } = wizard;
   const problems = useMemo(
-    () => (isDone ? [] : shownProblems(t, consumerFields, texts, faults, validateConsumer(config, context))),
-    [t, texts, config, faults, context, isDone],
+    () =>
+      isDone
+        ? []
+        : [
+            ...commaProblems(t, consumerFields, texts, { config, base }),
+            ...shownProblems(t, consumerFields, texts, faults, validateConsumer(config, context)),
+          ],
+    [t, texts, config, base, faults, context, isDone],
   );
   const locks = useMemo(() => locksOf(consumerFields, edited, context.version), [edited, context.version]);
   const { maxAckPending, maxRequestBatch } = effectiveConsumer(plain, context);

@@ -1,10 +1,9 @@
 import { clsx } from 'clsx';
-import { approximate } from '#domain/base/count.ts';
 import type { ConsumerConfig } from '#domain/config/consumer/fields.ts';
 import { previewDeliveries, redeliverySchedule, type ExampleDelivery } from '#domain/config/form/delivery-preview.ts';
-import { formatDuration } from '#text/format.ts';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
+import { describeDuration } from '#flows/wizard/form/read-back.ts';
 
 /**
  * Previews what a consumer would deliver from a small example stream, and what happens to an unacknowledged message.
@@ -65,7 +64,6 @@ function Acks({ config }: { readonly config: ConsumerConfig }) {
   const { ackPolicy } = config;
   const { again, ends, every } = redeliverySchedule(config);
   const isTried = ackPolicy === 'explicit' || ackPolicy === 'all';
-  const time = (ns: number | bigint) => formatDuration(approximate(ns) / 1e6);
   return (
     <div className="flex flex-col gap-1">
       <h3 className="type-label text-text-3">{t('consumer-fields:preview.acks')}</h3>
@@ -75,11 +73,13 @@ function Acks({ config }: { readonly config: ConsumerConfig }) {
           <li className="rounded-control border border-line px-1.5">{t('consumer-fields:preview.firstAttempt')}</li>
           {again.map((wait, index) => (
             <li key={index} className="rounded-control border border-line px-1.5">
-              {t('consumer-fields:preview.attempt', { number: index + 2, wait: time(wait) })}
+              {t('consumer-fields:preview.attempt', { number: index + 2, wait: describeDuration(wait) })}
             </li>
           ))}
           <li className="text-text-2">
-            {ends ? t('consumer-fields:preview.stops') : t('consumer-fields:preview.repeats', { wait: time(every) })}
+            {ends
+              ? t('consumer-fields:preview.stops')
+              : t('consumer-fields:preview.repeats', { wait: describeDuration(every) })}
           </li>
         </ol>
       )}

@@ -31,8 +31,8 @@ export function Merge<F extends ConfigFields>({ fields, texts, wizard, children 
   return (
     <>
       {conflicts.length > 0 && (
-        <Panel title={t('wizard:merge.conflicts')} padding="none">
-          <p className="px-3 py-2 text-text-2">{t('wizard:merge.choose')}</p>
+        <Panel title={t('wizard:merge.conflicts')}>
+          <p className="py-2 text-text-2">{t('wizard:merge.choose')}</p>
           <FieldTable
             id="wizard-conflicts"
             heads={[
@@ -64,7 +64,7 @@ export function Merge<F extends ConfigFields>({ fields, texts, wizard, children 
         </Panel>
       )}
       {meanwhile.length > 0 && (
-        <Panel title={t('wizard:merge.meanwhile')} padding="none">
+        <Panel title={t('wizard:merge.meanwhile')}>
           <FieldTable
             id="wizard-meanwhile"
             heads={[t('wizard:review.field'), t('wizard:merge.before'), t('wizard:review.before')]}

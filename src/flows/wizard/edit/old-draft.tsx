@@ -38,8 +38,8 @@ export function OldDraft<F extends ConfigFields>({ fields, texts, keys, wizard }
     setOld(null);
   };
   return (
-    <Panel title={t('wizard:old.title', { time: formatMoment(old.at) })} padding="none">
-      <p className="px-3 py-2 text-text-2">{t('wizard:old.body')}</p>
+    <Panel title={t('wizard:old.title', { time: formatMoment(old.at) })}>
+      <p className="py-2 text-text-2">{t('wizard:old.body')}</p>
       <FieldTable
         id="wizard-old-draft"
         heads={[t('wizard:review.field'), t('wizard:review.before'), t('wizard:old.draft')]}

@@ -29,7 +29,6 @@ export function ChoiceControl({ place, shape }: { readonly place: FormFieldSlot;
           supportsRelease(version, since) ? '' : t('wizard:since', { since }),
         ]),
       }))}
-      disabled={notes.isLocked}
       error={notes.error}
       hint={<NoteLines notes={notes} />}
       onValue={set}
@@ -46,7 +45,6 @@ export function FlagControl(place: FormFieldSlot) {
       configKey={notes.configKey}
       field={place.path}
       checked={value === true}
-      disabled={notes.isLocked}
       error={notes.error}
       hint={<NoteLines notes={notes} />}
       onChecked={set}

@@ -40,14 +40,13 @@ function keysOf(shape: Shape, prefix = ''): readonly string[] {
 interface FormProps {
   readonly fields: ConfigFields;
   readonly wordsOf: (t: Translate) => FormTexts;
-  readonly isLocked?: boolean;
 }
 
-function Form({ fields, wordsOf, isLocked = false }: FormProps) {
+function Form({ fields, wordsOf }: FormProps) {
   const { t } = useTranslation();
   const form = useForm({ defaultValues: expanded(fields) });
   const names = Object.keys(fields);
-  const locks = new Map<string, EditRestriction>(isLocked ? names.map((name) => [name, 'stored']) : []);
+  const locks = new Map<string, EditRestriction>();
   return (
     <FormProvider {...form}>
       <FormFrameProvider frame={{ fields, texts: wordsOf(t), problems: [], locks, version: null, isTouched: false }}>
@@ -63,8 +62,8 @@ describe.each<[string, ConfigFields, FormProps['wordsOf']]>([
   ['key-value bucket', keyValueFields, bucketFormTexts],
   ['object store', objectFields, bucketFormTexts],
 ])('the %s wizard', (_, fields, wordsOf) => {
-  it.each([false, true])('shows each key that differs from its label, outside that (locked: %s)', (isLocked) => {
-    const { container } = render(<Form fields={fields} wordsOf={wordsOf} isLocked={isLocked} />);
+  it('shows each key that differs from its label, outside that', () => {
+    const { container } = render(<Form fields={fields} wordsOf={wordsOf} />);
     const shown = screen
       .getAllByTestId('wizard-field')
       .map((field) => [...field.querySelectorAll('code')].map(({ textContent }) => textContent));

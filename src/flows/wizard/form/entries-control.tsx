@@ -13,7 +13,7 @@ export function EntriesControl(place: FormFieldSlot) {
   const { fields, append, remove } = useFieldArray({ name: place.path });
   const notes = useNotes(place, true);
   return (
-    <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
+    <fieldset className="flex min-w-0 flex-col gap-2">
       <legend className="sr-only">{place.label}</legend>
       <GroupCaption label={place.label} configKey={notes.configKey} />
       {fields.map(({ id }, index) => (

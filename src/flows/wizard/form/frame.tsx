@@ -13,6 +13,8 @@ export interface FormFrame {
   readonly problems: readonly ShownProblem[];
   /** Fields that cannot be changed, with the reason. */
   readonly locks: ReadonlyMap<string, EditRestriction>;
+  /** The parsed input, from which the locked fields show their values. */
+  readonly values?: Readonly<Record<string, unknown>>;
   /** Leads to the conversion, for the fields that only it can change. */
   readonly conversion?: { readonly href: string; readonly fields: readonly string[] } | undefined;
   /** Whether the user has typed anything. An untouched form shows no field errors. */

@@ -6,6 +6,7 @@ import { Panel } from '#ui/panel.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { FieldControl } from './field-control.tsx';
 import { useFormFrame } from './frame.tsx';
+import { LockedFields } from './locked-fields.tsx';
 
 interface GroupListProps {
   /** Fields shown on another step. They appear here only in search results. */
@@ -40,7 +41,10 @@ export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupL
       ) : (
         groups.map((group: FieldGroup) => (
           <Panel key={group} title={t(`wizard:group.${group}`)}>
-            <FieldGrid fields={found.filter(([, shape]) => shape.group === group).map(([field]) => field)} />
+            <FieldGrid
+              isFound={wanted !== ''}
+              fields={found.filter(([, shape]) => shape.group === group).map(([field]) => field)}
+            />
           </Panel>
         ))
       )}
@@ -48,16 +52,28 @@ export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupL
   );
 }
 
-/** Lays out controls side by side where there is room. */
-export function FieldGrid({ fields: shown }: { readonly fields: readonly string[] }) {
-  const { fields } = useFormFrame();
+/** Lays out controls side by side where there is room. What is locked is folded below them, unless it was searched for. */
+export function FieldGrid({
+  fields: shown,
+  isFound = false,
+}: {
+  readonly fields: readonly string[];
+  readonly isFound?: boolean;
+}) {
+  const { fields, locks } = useFormFrame();
+  const locked = shown.filter((field) => locks.has(field));
   return (
-    <div data-fields="" className="grid gap-x-6 gap-y-4 @xl:grid-cols-2">
-      {shown.map((field) => (
-        <div key={field} className={wide.has(fields[field]?.kind ?? '') ? 'min-w-0 @xl:col-span-2' : 'min-w-0'}>
-          <FieldControl field={field} />
-        </div>
-      ))}
+    <div className="flex flex-col gap-4">
+      <div data-fields="" className="grid gap-x-6 gap-y-4 empty:hidden @xl:grid-cols-2">
+        {shown
+          .filter((field) => !locks.has(field))
+          .map((field) => (
+            <div key={field} className={wide.has(fields[field]?.kind ?? '') ? 'min-w-0 @xl:col-span-2' : 'min-w-0'}>
+              <FieldControl field={field} />
+            </div>
+          ))}
+      </div>
+      {locked.length > 0 && <LockedFields fields={locked} isOpen={isFound} />}
     </div>
   );
 }

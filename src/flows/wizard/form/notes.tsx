@@ -3,7 +3,7 @@ import type { Shape } from '#domain/config/schema/field.ts';
 import { joinSentences } from '#text/locale.ts';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { useFormFrame } from './frame.tsx';
-import { fieldOf, keyOfPath } from './path.ts';
+import { keyOfPath } from './path.ts';
 import { problemsAt, type ShownProblem } from './problems.ts';
 
 /** The data needed to render the control at one path of the form. */
@@ -19,8 +19,7 @@ export interface FormFieldNotes {
   readonly configKey: string;
   readonly error: string | undefined;
   readonly warnings: readonly ShownProblem[];
-  readonly isLocked: boolean;
-  /** Lines below the control: help, lock reason and required version. */
+  /** Lines below the control: help and required version. */
   readonly lines: readonly string[];
   readonly link: { readonly href: string; readonly label: string } | null;
 }
@@ -28,22 +27,19 @@ export interface FormFieldNotes {
 /** `whole`: the control also covers all paths below it, as a multi-line list does. */
 export function useNotes({ path, shape, help }: FormFieldSlot, whole = false): FormFieldNotes {
   const { t } = useTranslation();
-  const { problems, locks, fields, version, isTouched, conversion } = useFormFrame();
+  const { problems, fields, version, isTouched, conversion } = useFormFrame();
   const own = isTouched ? problemsAt(problems, path, whole) : [];
   const errors = own.filter(({ severity }) => severity === 'error');
-  const lock = locks.get(fieldOf(path));
   const field = fields[path];
   const link = conversion?.fields.includes(path) ? { href: conversion.href, label: t('handovers:open.convert') } : null;
   return {
     configKey: keyOfPath(fields, path),
     error: errors.length === 0 ? undefined : joinSentences(errors.map((problem) => problemText(t, problem))),
     warnings: own.filter(({ severity }) => severity === 'warning'),
-    isLocked: lock !== undefined,
     link,
     lines: [
-      ...(lock === undefined ? [] : [t(link === null ? `wizard:locked.${lock}` : 'handovers:locked')]),
-      ...(help === '' || lock !== undefined ? [] : [help]),
-      ...(field?.irreversible === true && lock === undefined ? [t('wizard:final')] : []),
+      ...(help === '' ? [] : [help]),
+      ...(field?.irreversible === true ? [t('wizard:final')] : []),
       ...(supportsRelease(version, shape.since) ? [] : [t('wizard:since', { since: shape.since })]),
     ],
   };

@@ -1,4 +1,4 @@
-import { approximate, type Count } from '#domain/base/count.ts';
+import { type Count } from '#domain/base/count.ts';
 import { wordsOf } from '#domain/config/form/draft.ts';
 import {
   bytesText,
@@ -9,8 +9,9 @@ import {
   parseTimestamp,
 } from '#domain/config/form/units.ts';
 import type { Shape } from '#domain/config/schema/field.ts';
-import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '#text/format.ts';
+import { formatBytesParts, formatCount, joinValueAndUnit } from '#text/format.ts';
 import { formatList, joinFacts } from '#text/locale.ts';
+import { formatExactDuration } from '#widgets/exact-duration.ts';
 
 /** Formats the input as it was parsed; `null` if it is invalid or would read the same. */
 export function readBack(shape: Shape, typed: string): string | null {
@@ -65,13 +66,10 @@ export function describeBytes(bytes: Count): string {
   return readable === reading.exact ? readable : joinFacts([readable, reading.exact]);
 }
 
+/** Never rounded: `30 d`, `1m30s`. */
 export function describeDuration(ns: Count): string {
-  // The exact, re-typeable text keeps what the readable form rounds away.
-  const readable = formatDuration(approximate(ns) / 1e6);
-  const exact = durationText(ns);
-  // `1.0 s` and `5 min` are the same as `1s` and `5m`.
-  const same = readable.replaceAll(' ', '').replace('.0', '').replace('min', 'm') === exact;
-  return same ? readable : joinFacts([readable, exact]);
+  const isWholeMs = ns >= 0 && BigInt(ns) % 1_000_000n === 0n;
+  return isWholeMs ? formatExactDuration(Number(BigInt(ns) / 1_000_000n)) : durationText(ns);
 }
 
 /** Formats the server's default for an empty field in the field's unit. */

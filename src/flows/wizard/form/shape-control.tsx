@@ -57,7 +57,7 @@ function PartControl({ place, shape }: { readonly place: FormFieldSlot; readonly
   const isPresent = isRecord(value);
   const action = t(isPresent ? 'wizard:remove' : 'wizard:add');
   return (
-    <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
+    <fieldset className="flex min-w-0 flex-col gap-2">
       <legend className="sr-only">{place.label}</legend>
       <div className="flex items-center justify-between gap-2">
         <GroupCaption label={place.label} configKey={notes.configKey} />
@@ -87,7 +87,7 @@ function PartsControl({ place, shape }: { readonly place: FormFieldSlot; readonl
   const notes = useNotes(place);
   const addKey = shape.part === 'source' || shape.part === 'transform' ? shape.part : 'other';
   return (
-    <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
+    <fieldset className="flex min-w-0 flex-col gap-2">
       <legend className="sr-only">{place.label}</legend>
       <GroupCaption label={place.label} configKey={notes.configKey} />
       {fields.map(({ id }, index) => {

@@ -23,7 +23,6 @@ export function TextControl(place: FormFieldSlot) {
         error={notes.error}
         mono={place.shape.kind !== 'text'}
         value={typed}
-        disabled={notes.isLocked}
         data-field={place.path}
         {...(names.length === 0 ? {} : { list })}
         onChange={({ target }) => set(target.value)}
@@ -59,12 +58,11 @@ export function LinesControl(place: FormFieldSlot) {
     <TextArea
       label={place.label}
       configKey={notes.configKey}
-      hint={<NoteLines notes={notes.isLocked ? notes : { ...notes, lines: [...notes.lines, t('wizard:newLine')] }} />}
+      hint={<NoteLines notes={{ ...notes, lines: [...notes.lines, t('wizard:newLine')] }} />}
       error={notes.error}
       mono
       rows={Math.min(Math.max(lines + 1, 2), 10)}
       value={textOf(value)}
-      disabled={notes.isLocked}
       data-field={place.path}
       onChange={({ target }) => set(target.value)}
     />

@@ -25,7 +25,6 @@ export function UnitControl(place: FormFieldSlot) {
       inputMode="text"
       placeholder={placeholderOf(t, place.shape, filledIn[place.path] || fields[place.path]?.serverDefault)}
       value={text}
-      disabled={notes.isLocked}
       data-field={place.path}
       onChange={({ target }) => set(target.value)}
     />

@@ -20,6 +20,7 @@ import { useEditForm } from '#flows/wizard/edit/use-edit-form.ts';
 import { editStep } from '#flows/wizard/search.ts';
 import { WithDraftKeys } from '#flows/wizard/with-draft-keys.tsx';
 import { WithInitialData } from '#flows/wizard/with-initial-data.tsx';
+import { measuredTraffic } from './measured-traffic.ts';
 import { streamFormTexts } from './stream-form-text.ts';
 import { StreamWizard } from './stream-wizard.tsx';
 import { useStreamContext } from './use-stream-context.ts';
@@ -91,6 +92,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
       domain={place.domain}
       wizard={wizard}
       known={known}
+      traffic={model ? measuredTraffic(model) : null}
       notice={<OldDraft fields={streamFields} texts={texts} keys={keys} wizard={wizard} />}
       around={(review) => (
         <RefetchConfig

@@ -2,31 +2,41 @@ import { useState } from 'react';
 import { approximate } from '#domain/base/count.ts';
 import { freeBytes } from '#domain/cluster/placement/constraints.ts';
 import { estimateStorage, type StorageEstimate } from '#domain/config/form/estimate.ts';
-import { parseBytes, parseCount } from '#domain/config/form/units.ts';
+import { bytesText as typeableBytes, parseBytes, parseCount } from '#domain/config/form/units.ts';
 import type { StreamContext } from '#domain/config/stream/context.ts';
 import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { previewPlacement } from '#domain/config/stream/placement-preview.ts';
+import { ok } from '#lib/result.ts';
 import { formatBytes, formatDuration, unknownText } from '#text/format.ts';
 import { joinFacts } from '#text/locale.ts';
 import { TextField } from '#ui/field.tsx';
 import { KeyValues } from '#ui/key-values.tsx';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
+import type { Traffic } from './measured-traffic.ts';
 
-interface EstimatesProps {
+export interface EstimatesProps {
   readonly config: StreamConfig;
   readonly context: StreamContext;
+  /** Of an existing stream; `null` if it cannot be measured. A new stream starts from an example. */
+  readonly traffic?: Traffic | null | undefined;
 }
+
+const example: Traffic = { rate: 100, size: 1024 };
 
 /** Ten years in ms. Longer forecasts are meaningless. */
 const maxForecastMs = 10 * 365 * 86_400_000;
 
-/** Estimates the bytes per day at a rate that the user enters, and the effect on the servers' storage. */
-export function Estimates({ config, context }: EstimatesProps) {
+/** Estimates the bytes per day at the measured rate or one that the user enters, and the effect on the servers' storage. */
+export function Estimates({ config, context, traffic = example }: EstimatesProps) {
   const { t } = useTranslation();
-  const [rate, setRate] = useState('100');
-  const [size, setSize] = useState('1KiB');
-  const [perSecond, bytes] = [parseCount(rate), parseBytes(size)];
+  const [typedRate, setRate] = useState<string | null>(null);
+  const [typedSize, setSize] = useState<string | null>(null);
+  const rate = typedRate ?? (traffic === null ? '' : String(Number(traffic.rate.toPrecision(2))));
+  const size = typedSize ?? (traffic === null ? '' : typeableBytes(Math.round(traffic.size)));
+  // A slow stream stores a fraction of a message per second.
+  const perSecond = Number(rate) > 0 && Number.isFinite(Number(rate)) ? ok(Number(rate)) : parseCount(rate);
+  const bytes = parseBytes(size);
   const forecast =
     perSecond.ok && bytes.ok && perSecond.value >= 0 && bytes.value >= 0
       ? estimateStorage(config, { rate: approximate(perSecond.value), size: approximate(bytes.value) })
@@ -41,14 +51,14 @@ export function Estimates({ config, context }: EstimatesProps) {
             label={t('wizard:estimate.rate')}
             mono
             value={rate}
-            error={perSecond.ok ? undefined : t(`wizard:fault.${perSecond.error}`)}
+            error={perSecond.ok || rate === '' ? undefined : t(`wizard:fault.${perSecond.error}`)}
             onChange={({ target }) => setRate(target.value)}
           />
           <TextField
             label={t('wizard:estimate.size')}
             mono
             value={size}
-            error={bytes.ok ? undefined : t(`wizard:fault.${bytes.error}`)}
+            error={bytes.ok || size === '' ? undefined : t(`wizard:fault.${bytes.error}`)}
             onChange={({ target }) => setSize(target.value)}
           />
         </div>
@@ -75,7 +85,13 @@ export function Estimates({ config, context }: EstimatesProps) {
             {capacityNote(t, forecast, minFreeBytes)}
           </p>
         )}
-        <p className="type-small text-text-3">{t('wizard:estimate.perServer')}</p>
+        <p className="type-small text-text-3">
+          {t(
+            context.edited !== null && traffic !== null && typedRate === null && typedSize === null
+              ? 'wizard:estimate.measured'
+              : 'wizard:estimate.perServer',
+          )}
+        </p>
       </div>
     </Panel>
   );

@@ -72,14 +72,16 @@ export function StreamReview({
   });
   return (
     <>
-      <Differences
-        fields={streamFields}
-        texts={texts}
-        against={edited === null ? 'defaults' : 'present'}
-        differences={differences}
-      />
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
       <SendPanel
+        differences={
+          <Differences
+            fields={streamFields}
+            texts={texts}
+            against={edited === null ? 'defaults' : 'present'}
+            differences={differences}
+          />
+        }
         command={command}
         refusal={isRefused(problems) ? t('wizard:problems.fix') : null}
         onProgress={onProgress}

@@ -5,9 +5,10 @@ import { locksOf } from '#domain/config/form/field-locks.ts';
 import { effectiveIn } from '#domain/config/stream/effective.ts';
 import { streamConfig, streamFields, type StreamConfig } from '#domain/config/stream/fields.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { commaProblems } from '#flows/wizard/form/comma-problems.ts';
 import type { WizardForm } from '#flows/wizard/wizard-form.ts';
 import { WizardPage, type WizardScreenProps } from '#flows/wizard/wizard-page.tsx';
-import { Estimates } from './estimates.tsx';
+import { Estimates, type EstimatesProps } from './estimates.tsx';
 import { PlacementPreview } from './placement-preview.tsx';
 import { checkStream, essentialsOf } from './stream-check.ts';
 import { streamFormTexts } from './stream-form-text.ts';
@@ -26,6 +27,7 @@ interface StreamWizardProps extends WizardScreenProps {
   readonly domain: DomainName;
   readonly wizard: WizardForm<typeof streamFields>;
   readonly known: KnownContext;
+  readonly traffic?: EstimatesProps['traffic'];
   /** Wraps the review step. */
   readonly around?: (review: ReactNode) => ReactNode;
   readonly commandOf: (config: string) => Command;
@@ -36,15 +38,18 @@ const plain = streamConfig({ name: 'S' });
 
 /** Wizard for creating or editing a stream. */
 export function StreamWizard(props: StreamWizardProps) {
-  const { account, domain, wizard, known, around, commandOf, streamHref, ...screen } = props;
+  const { account, domain, wizard, known, around, commandOf, streamHref, traffic, ...screen } = props;
   const { t } = useTranslation();
   const texts = useMemo(() => streamFormTexts(t), [t]);
-  const { config, faults, unknown, isDone } = wizard;
+  const { config, base, faults, unknown, isDone } = wizard;
   const { context } = known;
   const { edited } = context;
   const problems = useMemo(
-    () => (isDone ? [] : checkStream(t, texts, config, faults, known)),
-    [t, texts, config, faults, known, isDone],
+    () =>
+      isDone
+        ? []
+        : [...commaProblems(t, streamFields, texts, { config, base }), ...checkStream(t, texts, config, faults, known)],
+    [t, texts, config, base, faults, known, isDone],
   );
   const locks = useMemo(
     () => locksOf(streamFields, edited?.config ?? null, context.version),
@@ -90,7 +95,7 @@ export function StreamWizard(props: StreamWizardProps) {
       aside={
         <>
           <PlacementPreview config={config} context={context} />
-          <Estimates config={config} context={context} />
+          <Estimates config={config} context={context} traffic={traffic} />
         </>
       }
     />

@@ -72,7 +72,6 @@ export default {
     'You cannot sign in to an account in a frame. Ask whoever runs Conclave to give it access to account {{name}}.',
   missing: 'Conclave has no access to account {{name}}.',
   missingSeveral: 'Conclave has no access to several accounts.',
-  needed: 'Requires account access',
   importInstead: 'Import its API instead',
   giveAdvisoriesDefault:
     'This account’s advisories do not reach Conclave, so Activity cannot show who did what here. It takes a connection to the account that may subscribe to $JS.EVENT.ADVISORY.>.',

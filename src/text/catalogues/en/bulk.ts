@@ -22,8 +22,8 @@ export default {
   effect: {
     streamMove_one: 'Moves the replica of {{count}} stream off {{server}}, with its consumers.',
     streamMove_other: 'Moves the replicas of {{count}} streams off {{server}}, with their consumers.',
-    streamStepDown_one: 'The leader of {{count}} stream steps down. Writes pause briefly for the election.',
-    streamStepDown_other: 'The leaders of {{count}} streams step down. Writes pause briefly for each election.',
+    streamStepDown_one: 'The leader of {{count}} stream steps down.',
+    streamStepDown_other: 'The leaders of {{count}} streams step down.',
     streamScale_one: 'Scales {{count}} stream to R{{replicas}}.',
     streamScale_other: 'Scales {{count}} streams to R{{replicas}}.',
     streamPeerRemove_one: 'Removes the replica on {{server}} from {{count}} stream.',

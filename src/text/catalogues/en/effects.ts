@@ -1,60 +1,40 @@
 /** What an action will do, one paragraph per message, and the options that it offers. */
 export default {
-  consequences: 'Consequences',
-  consequence: {
-    lost: 'Lost',
-    unavailable: 'Unavailable',
-    underReplicated: 'Under-replicated',
-    quorum: 'Quorum',
-    risk: 'Risk',
-    change: 'Change',
-  },
-  untilInSync: 'Until the new replica is in sync.',
   granted: {
     page: '{{server}} may be stopped at any moment: its maintenance was begun on the Maintenance page at {{time}}.',
     script: '{{server}} may be stopped at any moment: a script began its maintenance at {{time}}.',
   },
   mayElect: {
     damaged:
-      'Conclave cannot choose the successor, so {{server}} may win. Its replica is damaged: the messages that it lacks could not be read while it leads.',
-    stopping:
-      'Conclave cannot choose the successor, so {{server}} may win. It is about to stop, which would cause another election.',
+      '{{server}} may win the election. Its replica is damaged: the messages that it lacks could not be read while it leads.',
+    stopping: '{{server}} may win the election. It is about to stop, which would cause another.',
     cutOff:
-      'Conclave cannot choose a better successor, so {{server}} may win. It lacks a route to another server, whose clients could then not reach it.',
-    behind:
-      'Conclave cannot choose a better successor, so {{server}} may be asked first. It is behind, which makes the election take longer.',
+      '{{server}} may win the election. It lacks a route to another server, whose clients could then not reach it.',
+    behind: '{{server}} may be asked first. It is behind, which makes the election take longer.',
   },
   election: {
-    metaStepDown:
-      'During the election (usually well under a second), nothing can be created or changed. Existing streams and consumers keep working.',
-    streamStepDown: 'During the election (usually 0.1 s), publishers receive no acknowledgements.',
-    consumerStepDown:
-      'During the election (up to about a second), no messages are delivered. Some messages may be delivered twice.',
+    metaStepDown: 'Nothing can be created or changed, usually for under a second. Streams and consumers keep working.',
+    streamStepDown: 'Publishers receive no acknowledgements, usually for 0.1 s.',
+    consumerStepDown: 'Delivery pauses for up to a second. Some messages may be delivered twice.',
   },
   metaStepDown: '{{leader}} steps down as meta leader, and the peers elect {{candidates}}.',
   streamStepDown: '{{leader}} steps down as leader, and the peers elect {{candidates}}.',
   consumerStepDown: '{{leader}} steps down as leader, and the peers elect {{candidates}}.',
-  streamPeerRemove:
-    'Removes the replica on {{server}} from the stream. The meta leader creates a new one on {{candidates}}, using the data on {{left}}.',
-  streamMove:
-    'Creates a new replica on {{candidates}} and, once it is in sync, removes the one on {{server}}. The stream stays available.',
-  moveLeader: 'This replica is the leader. Another server takes over, which briefly delays publishers.',
+  streamPeerRemove: 'Creates a new replica on {{candidates}}, from the data on {{left}}.',
+  streamMove: 'Creates a new replica on {{candidates}}.',
+  moveLeader: 'A brief delay while another server becomes the leader.',
   amount: 'Messages to replicate: {{messages}} ({{bytes}}).',
   choice: 'The meta leader chooses the server, most likely the first one listed.',
-  streamCancelMove: 'Cancels the replica change in progress. The stream returns to its previous peers.',
+  streamCancelMove: 'The stream returns to its previous peers.',
   status: 'Current status: {{status}}',
-  streamDelete:
-    'Permanently deletes the stream with all its messages and consumers. Messages: {{messages}} ({{bytes}}). Consumers: {{consumers}}. Only a backup can restore them (nats backup stream).',
-  unseen:
-    'No responding server has a replica of this stream. It is deleted anyway, and servers that are not responding delete their data for it when they return.',
-  serverEvacuate_one:
-    'Re-creates the replica of {{count}} stream on another server, then removes it from {{server}}. The meta leader chooses the target.',
-  serverEvacuate_other:
-    'Re-creates the replicas of {{count}} streams on other servers, all at once, then removes them from {{server}}. The meta leader chooses the targets.',
+  streamDelete: 'The stream, its messages and its consumers ({{consumers}}).',
+  unseen: 'No responding server has a replica. The others delete theirs when they return.',
+  serverEvacuate_one: 'Re-creates the replica of {{count}} stream on another server.',
+  serverEvacuate_other: 'Re-creates the replicas of {{count}} streams on other servers, all at once.',
   serverRemove: 'Removes {{server}} from the meta group.',
-  metaQuorum: '{{need}} of {{of}} in the meta group (currently {{need0}} of {{of0}}).',
+  metaQuorum: 'Its quorum becomes {{need}} of {{of}} (currently {{need0}} of {{of0}}).',
   serverRemoveWarning:
-    'Do this only if the server will never return. A server that is down temporarily catches up automatically; one that returns after removal loses its JetStream data.',
+    'Do this only if the server will never return. If it returns after its removal, it loses its JetStream data.',
   rebuilt_zero: 'No known stream has a replica on this server.',
   rebuilt_one: '{{count}} replicated stream gets a new replica on another server.',
   rebuilt_other: '{{count}} replicated streams each get a new replica on another server.',
@@ -71,52 +51,41 @@ export default {
     'The streams of these accounts are unknown, and some may have their only replica on this server: {{accounts}}. Sign in to these accounts, or type their names below to accept the loss.',
   notLoaded:
     'Accounts that no server has loaded are not visible here, and some of their streams may have their only replica on this server. In operator mode, this can apply to accounts without clients: connect a client to each one to see its streams. To accept the loss for the rest, add {{all}} to the account names below.',
-  scaleUp_one: 'Adds {{count}} replica. Eligible servers: {{candidates}}. The stream stays available.',
-  scaleUp_other: 'Adds {{count}} replicas. Eligible servers: {{candidates}}. The stream stays available.',
-  scaleDown_one:
-    'Removes {{count}} of the replicas on {{present}}. The servers decide which to keep and prefer the leader’s.',
-  scaleDown_other:
-    'Removes {{count}} of the replicas on {{present}}. The servers decide which to keep and prefer the leader’s.',
+  scaleUp_one: 'Adds {{count}} replica. Eligible servers: {{candidates}}.',
+  scaleUp_other: 'Adds {{count}} replicas. Eligible servers: {{candidates}}.',
+  scaleDown_one: '{{count}} of the replicas on {{present}}. The servers choose, and prefer to keep the leader’s.',
+  scaleDown_other: '{{count}} of the replicas on {{present}}. The servers choose, and prefer to keep the leader’s.',
   singleReplica:
-    'With a single replica, the stream is unavailable whenever its server is down, and losing the disk loses the data. Back up the stream first (nats backup stream).',
-  quorum_zero:
-    'Writes will need {{need}} of {{of}} replicas (currently {{need0}} of {{of0}}). The stream will not tolerate any server failure.',
-  quorum_one:
-    'Writes will need {{need}} of {{of}} replicas (currently {{need0}} of {{of0}}). The stream will tolerate {{count}} server failure.',
-  quorum_other:
-    'Writes will need {{need}} of {{of}} replicas (currently {{need0}} of {{of0}}). The stream will tolerate {{count}} server failures.',
-  noGain: 'R{{of}} tolerates no more failures than R{{less}}, and one more replica must confirm each write.',
-  onlyReplicas: 'All other settings are sent back exactly as they were read.',
+    'The stream is then unavailable whenever its server is down, and losing the disk loses the data. Back it up first.',
+  quorum_zero: 'As R{{of}}, the stream will not tolerate any server failure.',
+  quorum_one: 'As R{{of}}, the stream will tolerate {{count}} server failure.',
+  quorum_other: 'As R{{of}}, the stream will tolerate {{count}} server failures.',
+  noGain: 'R{{of}} tolerates no more failures than R{{less}}.',
   client: '{{client}} is connected to {{server}} as user {{user}} of account {{account}}.',
   leafNode: '{{client}} is a leaf node. It is connected to {{server}} for account {{account}}.',
   leafNodeClose:
-    'Closes the connection immediately. The account’s clients on the leaf node and on this side cannot reach each other until the leaf node reconnects, by default within seconds.',
+    'The account’s clients on both sides cannot reach each other until the leaf node reconnects, by default within seconds.',
   metaRescue:
     'Lowers the quorum from {{need0}} of {{of0}} to {{need}} for five minutes, so that {{survivors}} can elect a leader without the other peers.',
   emptyVotes:
-    'Enough peers are responding for an election ({{survivors}}), but there is no leader: the vote of a server that restarted with an empty disk does not count. The rescue makes such votes count for five minutes, with a quorum of {{need}}.',
-  emptyVotesThen:
-    'Meta group changes that were stored only on the lost disks are lost. After the rescue, remove the failed servers here, one at a time. Only then can streams with most of their replicas on failed servers elect a leader. A removed server that returns loses its JetStream data.',
+    '{{survivors}} cannot elect a leader, because the vote of a server with an empty disk does not count. The rescue makes such votes count for five minutes, with a quorum of {{need}}.',
   splitBrain:
-    'If {{missing}} is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+    'If {{missing}} is still running somewhere unreachable, two meta groups will decide independently (split brain).',
   splitBrainUnidentified_one:
-    'If the {{count}} unidentified peer is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+    'If the {{count}} unidentified peer is still running somewhere unreachable, two meta groups will decide independently (split brain).',
   splitBrainUnidentified_other:
-    'If any of the {{count}} unidentified peers is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+    'If any of the {{count}} unidentified peers is still running somewhere unreachable, two meta groups will decide independently (split brain).',
   splitBrainMixed_one:
-    'If {{missing}} or the {{count}} unidentified peer is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+    'If {{missing}} or the {{count}} unidentified peer is still running somewhere unreachable, two meta groups will decide independently (split brain).',
   splitBrainMixed_other:
-    'If {{missing}} or any of the {{count}} unidentified peers is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+    'If {{missing}} or any of the {{count}} unidentified peers is still running somewhere unreachable, two meta groups will decide independently (split brain).',
   rescueThen:
     'Within those five minutes, you must remove the failed servers here, one at a time. Only then can streams with most of their replicas on failed servers elect a leader. A removed server that returns loses its JetStream data.',
   leaderless: 'The meta group has had no leader for {{duration}}.',
-  clientNudge:
-    'Sends the client a lame duck mode notice, as if its server were about to shut down. Some clients then reconnect to another server; others stay connected. The server does not close the connection.',
-  clientClose: 'Closes the connection immediately. Clients usually reconnect automatically, to this server or another.',
-  serverReload:
-    '{{server}} reloads its configuration file. Changes take effect immediately, and users whose settings changed are disconnected. If the reload fails, the server keeps its current configuration.',
-  reloadCheck:
-    'Validate the file on the host first: run nats-server -t -c with the path of the file. Other servers are not reloaded.',
+  clientNudge: 'It gets a lame duck mode notice, and its connection stays open.',
+  clientClose: 'Closes the connection immediately.',
+  serverReload: '{{server}} reloads its configuration file. If that fails, it keeps its current configuration.',
+  reloadCheck: 'Validate the file on the host first, with nats-server -t -c.',
   peerRemoveWarning:
     'Do this only if the server will never return. A server that is down temporarily catches up automatically.',
   streamCreate_one: 'Creates a stream with {{count}} replica.',
@@ -124,48 +93,35 @@ export default {
   streamPlaced: 'Eligible servers: {{candidates}}. The meta leader decides the placement.',
   problems: 'The server would reject these settings: {{fields}}.',
   notJson: 'The configuration is not valid JSON.',
-  change: '{{field}}: {{before}} → {{after}}',
-  changeFromDefault: '{{field}}: default → {{after}}',
-  changeToDefault: '{{field}}: {{before}} → default',
-  moreChanges_one: '{{count}} more setting changes.',
-  moreChanges_other: '{{count}} more settings change.',
   final: 'Cannot be undone: {{fields}}.',
-  sealed: 'Sealing is permanent: no messages can be added to the stream or removed from it afterwards.',
+  sealed: 'No message can be added or removed afterwards.',
   moves: 'This change adds or removes replicas. The stream stays available.',
-  purge_one: 'Deletes {{count}} message out of {{of}} in the stream.',
-  purge_other: 'Deletes {{count}} messages out of {{of}} in the stream.',
-  purgeAtMost_one: 'Deletes at most {{count}} message out of {{of}} in the stream.',
-  purgeAtMost_other: 'Deletes at most {{count}} messages out of {{of}} in the stream.',
-  purgeThen:
-    'Sequence numbers are not reset. Mirrors and streams that source from this stream keep the messages they already have.',
-  purgeConsumers_one: '{{count}} consumer will never receive purged messages that have not been delivered to it yet.',
-  purgeConsumers_other:
-    '{{count}} consumers will never receive purged messages that have not been delivered to them yet.',
-  message: 'Deletes the message on {{subject}}, stored at {{time}} ({{bytes}}).',
+  purge_one: 'Deletes {{count}} message out of {{of}}',
+  purge_other: 'Deletes {{count}} messages out of {{of}}',
+  purgeAtMost_one: 'Deletes at most {{count}} message out of {{of}}',
+  purgeAtMost_other: 'Deletes at most {{count}} messages out of {{of}}',
+  purgeThen: 'The stream keeps its settings and sequence numbers.',
+  message: 'The message on {{subject}}, stored at {{time}} ({{bytes}}).',
   messageErase: 'The message data is overwritten on disk before the space is freed.',
   messageKeep: 'The message data remains on disk until the space is reused.',
   consumerCreate: 'Creates a consumer on this stream.',
   consumerUpdate: 'Delivery and acknowledgement state is preserved.',
-  consumerDelete: 'Deletes the consumer and its delivery and acknowledgement state.',
+  consumerDelete: 'The consumer and its state.',
   messagesStay: 'The messages stay in the stream.',
   consumerDeleteCounts:
     'Outstanding acks: {{ackPending}}. Unprocessed messages: {{pending}}. Waiting pulls: {{waiting}}.',
-  consumerBound: 'A client is currently bound to this consumer.',
-  consumerRecreated:
-    'A client that creates its consumer when it is missing will re-create it and start from the beginning.',
+  consumerBound: 'A client is bound to it.',
+  consumerRecreated: 'A client that creates it again starts from the beginning.',
   consumerUnread: 'The consumer is not responding, so its backlog is unknown.',
-  consumerPause:
-    'No messages are delivered until {{until}}. Clients can still acknowledge messages they have already received.',
+  consumerPause: 'No messages are delivered until {{until}}.',
   consumerPauseLeft: 'That is {{left}} from now, according to the server’s clock.',
   consumerPausedUntil: 'The consumer is currently paused until {{until}}.',
   consumerResume: 'Delivery resumes immediately. Unprocessed messages: {{pending}}.',
-  consumerReset:
-    'Delivery restarts at sequence {{to}}, or at the next message after it that matches this consumer. From there on, messages that were already acknowledged are delivered again.',
+  consumerReset: 'Delivery restarts at sequence {{to}}, or at the next matching message.',
   consumerResetBefore:
     'Last delivered sequence: {{delivered}}. Ack floor: {{floor}}. Outstanding acks: {{ackPending}}.',
-  consumerUnpin: 'Group {{group}} is pinned to {{client}}. After unpinning, the next client that pulls is pinned.',
-  consumerUnpinSince:
-    'Group {{group}} has been pinned to {{client}} since {{since}}. After unpinning, the next client that pulls is pinned.',
+  consumerUnpin: 'Group {{group}} is pinned to {{client}}.',
+  consumerUnpinSince: 'Group {{group}} has been pinned to {{client}} since {{since}}.',
   moreNames: {
     and: '{{names}} and {{more}} more',
     or: '{{names}} or {{more}} more',
@@ -210,4 +166,68 @@ export default {
     deletePlain: 'Delete',
     deleteErase: 'Delete and overwrite on disk',
   },
+  question: {
+    changes: 'What changes',
+    removed: 'What is removed',
+    clients: 'What clients notice',
+  },
+  nothing: 'Nothing.',
+  details: 'Details',
+  refused: 'Not possible now',
+  noLoss: 'Removes no message',
+  noLossButRisk: 'Removes no message, but has risks',
+  notCompared: 'Only the leader vouches for the replicas that stay',
+  place: {
+    cluster: 'Cluster {{cluster}}',
+    account: 'Account {{account}} in {{cluster}}',
+    site: 'Site {{site}}',
+  },
+  way: {
+    overview: 'Open Overview',
+    servers: 'Open Servers',
+    maintenance: 'Open Maintenance',
+    edit: 'Edit {{name}}…',
+  },
+  seal: {
+    title: 'Seal stream: {{name}}',
+    confirm: 'Seal {{name}}',
+    final: 'Sealing is permanent',
+  },
+  movedReplica: 'The replica on {{server}}, once the new one is in sync.',
+  removedReplica: 'The replica on {{server}}, before the new one is in sync.',
+  replicasOn: 'The replicas on {{server}}.',
+  newReplicas: 'The new replicas.',
+  leadersMove: 'A brief delay for each leader that moves.',
+  staysAvailable: 'The stream stays available.',
+  deletesAll_one: 'Permanently deletes {{count}} message ({{bytes}})',
+  deletesAll_other: 'Permanently deletes {{count}} messages ({{bytes}})',
+  onlyBackup: 'Only a backup can restore them.',
+  publishersFail: 'Publishing fails.',
+  consumersEnd: 'Delivery ends.',
+  cutOff_one: '{{streams}} mirrors or sources this data, and gets no more messages.',
+  cutOff_other: '{{streams}} mirror or source this data, and get no more messages.',
+  copiesGetLess: 'Mirrors and sources no longer get those messages: {{streams}}.',
+  copiesKeep: 'Mirrors and sources keep what they have: {{streams}}.',
+  dropped: 'Messages on {{subjects}} are stored only if they match the new subjects.',
+  starved_one: 'Consumer {{consumers}} matches none of the new subjects, and gets nothing from them.',
+  starved_other: 'Consumers {{consumers}} match none of the new subjects, and get nothing from them.',
+  starvedUnknown: 'It is unknown which consumers this affects.',
+  settings_one: '{{count}} setting.',
+  settings_other: '{{count}} settings.',
+  losesStreams_one: 'Can lose all messages of {{count}} stream',
+  losesStreams_other: 'Can lose all messages of {{count}} streams',
+  leavesOne: 'Leaves a single replica',
+  canLoseData: 'Can lose data',
+  emptyVotesLoss: 'Meta group changes that were stored only on the lost disks are lost.',
+  reconnects: {
+    clientNudge: 'Some clients then reconnect to another server.',
+    clientClose: 'Clients usually reconnect automatically.',
+  },
+  reloadClients: 'Users whose settings changed are disconnected.',
+  purged: 'The selected messages, permanently.',
+  purgeConsumers: 'Its consumers ({{consumers}}) never get the purged messages that are still undelivered.',
+  losesPosition: 'Loses the consumer’s position',
+  pausedClients: 'They can still acknowledge what they have received.',
+  resetClients: 'From there on, acknowledged messages are delivered again.',
+  nextPinned: 'The next client that pulls is pinned instead.',
 } as const;

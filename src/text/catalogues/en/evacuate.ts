@@ -3,10 +3,8 @@ export default {
   open: 'Evacuate…',
   running: 'Evacuating…',
   title: 'Evacuate {{server}}',
-  lead_one:
-    'Each replica on {{server}} is re-created on another server and removed here once the new one is in sync. At most {{count}} stream moves at a time, and each is checked before and after its move. Streams stay available.',
-  lead_other:
-    'Each replica on {{server}} is re-created on another server and removed here once the new one is in sync. At most {{count}} streams move at a time, and each is checked before and after its move. Streams stay available.',
+  lead_one: 'Each replica is re-created on another server and checked, {{count}} stream at a time.',
+  lead_other: 'Each replica is re-created on another server and checked, {{count}} streams at a time.',
   allAtOnceLead:
     'A single request moves all replicas at once. The servers run the evacuation themselves, so it cannot be paused. Running moves can be cancelled.',
   metaFirst: 'This server is the meta leader, so it steps down first.',
@@ -116,4 +114,5 @@ export default {
     notAvailable: 'The background worker is not responding.',
     notAvailable_service: 'The Conclave service is not responding.',
   },
+  removed: 'Each replica on {{server}}, once the new one is in sync.',
 } as const;

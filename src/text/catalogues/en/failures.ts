@@ -159,7 +159,6 @@ export default {
     direct: 'Direct delivery sends at most {{rate}} messages a second.',
   },
   plan: {
-    title: 'What will happen',
     nothing: 'There is nothing to send.',
     published_one: '{{count}} message is published to the stream {{stream}}.',
     published_other: '{{count}} messages are published to the stream {{stream}}.',
@@ -184,6 +183,8 @@ export default {
     mayRepeat_other: '{{count}} messages may have arrived before, and could be processed twice.',
     skipped_one: '{{count}} message is left out',
     skipped_other: '{{count}} messages are left out',
+    sends_one: 'Sends {{count}} message again',
+    sends_other: 'Sends {{count}} messages again',
   },
   start: {
     send_one: 'Send {{count}} message',

@@ -56,18 +56,9 @@ export default {
     title: 'This needs the Conclave service.',
     body: 'Applications would be left waiting if this page were closed halfway, so only the service does it. Start it with the command conclave, and open the address that it prints.',
   },
-  lead: {
-    convert:
-      'Conclave copies the stream with the new settings, compares the copy message by message, and switches publishers and consumers over. A closed copy stays until you delete it.',
-    failOver:
-      'The mirror becomes a stream of its own, takes the origin’s subjects, and gets the origin’s consumers at their last known positions. Applications must reach its servers, and consume under its name.',
-    comeBack: 'The old origin may hold messages that never reached its mirror, and takes writes until it is closed.',
-  },
   fields: {
     name: 'Name',
     destination: 'Account',
-    destinationHint:
-      'The list has the accounts of which the service has a user, in each cluster in which you are an operator.',
     subjects: 'Subjects',
     subjectsHint: 'The subjects that the origin listened on, separated by spaces.',
     until: 'What to do with the old origin',
@@ -93,43 +84,35 @@ export default {
   stale: 'The service is not responding. What is shown may be out of date.',
   openStream: 'Open {{to}}',
   plan: {
-    title: 'Plan',
-    way: 'Way',
-    mirror: {
-      once: 'A mirror copies the stream while publishers continue.',
-      twice:
-        'A mirror copies the stream while publishers continue. To keep the name, this is done twice, by way of {{to}}.',
-    },
-    snapshot: {
-      once: 'The stream is closed, and its snapshot is restored as {{to}}.',
-      twice:
-        'The stream is closed, and its snapshot is restored. To keep the name, this is done twice, by way of {{to}}.',
-    },
-    pause: 'Publishers',
     paused: {
-      once: 'They are refused for an estimated {{time}} or less. Those that wait for no acknowledgement lose their messages.',
-      twice:
-        'They are refused twice, each time for an estimated {{time}} or less. Those that wait for no acknowledgement lose their messages.',
+      once: 'Publishers are refused for an estimated {{time}} or less.',
+      twice: 'Publishers are refused twice, each time for an estimated {{time}} or less.',
     },
-    room: 'Room',
-    needs: 'Each replica of the copy needs {{room}}. Check that the servers have it.',
-    needsOf: 'Each replica of the copy needs {{room}}. The limits leave {{free}}, but check the disks.',
-    kept: 'Kept',
-    keeps_one: '{{count}} message so far, with its sequence, time and headers',
-    keeps_other: '{{count}} messages so far, with their sequences, times and headers',
+    needs: 'Each new replica needs {{room}}. Check that the servers have it.',
+    needsOf: 'Each new replica needs {{room}}, and the limits leave {{free}}. Check the disks.',
+    keeps_one: 'Keeps the {{count}} message',
+    keeps_other: 'Keeps all {{count}} messages',
     forgetsIds: 'The new stream may not recognise a repeated message ID.',
-    stranded: 'Only in the origin',
-    upTo_one: 'At most {{count}} message so far',
-    upTo_other: 'At most {{count}} messages so far',
-    seenAt: 'Origin last seen',
-    consumers: 'Consumers',
-    carried_one: '{{count}} continues from its ack floor.',
-    carried_other: '{{count}} continue from their ack floors.',
+    upTo_one: 'At most {{count}} message is only in the old origin so far',
+    upTo_other: 'At most {{count}} messages are only in the old origin so far',
+    seenAt: 'The origin was last seen at {{time}}.',
+    carried_one: '{{count}} consumer continues from its ack floor.',
+    carried_other: '{{count}} consumers continue from their ack floors.',
     again: 'Messages that would now be delivered again: at most {{amount}}',
-    againSince: 'What they have processed since the origin was last seen is delivered again.',
-    origin: 'Old origin',
+    againSince: 'What consumers have processed since the origin was last seen is delivered again.',
     originOpen: '{{from}} takes writes. It is closed first, and its consumers are paused.',
     originClosed: '{{from}} is closed to publishers.',
+    mirror: 'A mirror copies the stream, and takes over after a comparison.',
+    snapshot: 'A snapshot copies the closed stream, and takes over after a comparison.',
+    twice: 'To keep the name, the stream is copied twice, by way of {{to}}.',
+    previousStays: 'A closed copy stays until you delete it.',
+    unacknowledged: 'Publishers that wait for no acknowledgement lose their messages meanwhile.',
+    inSync: 'All replicas are in sync, and no mirror or source reads them',
+    asTheyAre: 'Sequences, times and headers stay the same.',
+    strands: 'Can leave messages behind',
+    strandsNone: 'Leaves no needed message behind',
+    promoted: 'The mirror becomes a stream of its own, on {{subjects}}.',
+    follow: 'Applications must reach its servers, and consume under its name.',
   },
   obstacles: {
     busy: 'Another run on this stream is unfinished. See Runs.',
@@ -158,7 +141,7 @@ export default {
     copies:
       'This stream is a mirror, whose position a copy would lose. Create another mirror of the same origin instead.',
     isCopied:
-      'These mirrors or sources read {{from}}, and could skip or repeat messages once it is replaced: {{names}}.',
+      'These mirrors or sources read {{from}}, and could skip or repeat messages once it is replaced: {{names}}. They must stop reading it first.',
     sealed: 'A sealed stream cannot be changed. Back it up, and restore it with other settings.',
     isClosed: 'This stream is closed to publishers. Give it its subjects back first.',
     unsettled: 'A replica of this stream is missing or behind. Wait until all are in sync.',
@@ -183,7 +166,7 @@ export default {
     mirrorLacks:
       'This mirror keeps less than {{from}}, and may lack messages that a consumer has yet to process. Fail over to a mirror with the origin’s limits, let the consumers catch up if the origin responds, or promote this one by hand with the nats CLI.',
     partialMirror: 'This mirror filters or transforms subjects, so it cannot stand in for its origin.',
-    needsSubjects: 'Conclave does not know the origin’s subjects. Enter them above.',
+    needsSubjects: 'Conclave does not know the origin’s subjects. Enter them below.',
     badSubjects: 'These are not valid subjects: {{names}}.',
     notPromoted: 'This stream has no old origin to bring back.',
     originGone: 'The old origin no longer exists, or is a mirror already.',
@@ -208,9 +191,7 @@ export default {
     policyChanges:
       'These consumers get the deliver policy by_start_sequence, so an application that creates them at its start gets an error: {{names}}.',
     restarts:
-      'Some clients stop permanently when their consumer is deleted, such as Consume in nats.go. These applications receive messages in this account, and may need a restart afterwards: {{names}}.',
-    restartsUnknown:
-      'Some clients stop permanently when their consumer is deleted, such as Consume in nats.go, and need a restart afterwards. Conclave cannot list this account’s clients.',
+      'Clients of {{names}} may need a restart: some stop when their consumer is replaced, such as Consume in nats.go.',
     originClosed:
       '{{from}} responds. Its consumers are paused and it is closed to publishers before the mirror takes over.',
     originAway:
@@ -288,4 +269,5 @@ export default {
     inBoth: 'Messages that both streams had stored: {{amount}}',
     superseded: 'Messages that were left out, because their subject has a newer one: {{amount}}',
   },
+  notConvertible: 'Cannot be converted yet',
 } as const;

@@ -4,11 +4,9 @@ export default {
   balance: 'Balance leaders…',
   awayTitle: 'Move leaders off {{server}}',
   balanceTitle: 'Balance leaders',
-  awayLead:
-    'Moves leaders to other peers, several at a time: streams first, starting with the busiest, then consumers. Stops at the first problem. Replicas do not move.',
+  awayLead: 'Leaders move to other peers, several at a time, until the first problem. Replicas do not move.',
   balanceLead:
-    'Moves leaders to less loaded peers, several at a time. Stream leaders are balanced by write rate, consumer leaders by count. Stops at the first problem. Replicas do not move.',
-  start_zero: 'Move leaders',
+    'Leaders move to less loaded peers, several at a time, until the first problem. Streams are balanced by write rate, consumers by count. Replicas do not move.',
   start_one: 'Move {{count}} leader',
   start_other: 'Move {{count}} leaders',
   stop: 'Stop after this step',
@@ -25,7 +23,7 @@ export default {
   unread_one: 'The consumers of {{count}} stream have not been loaded yet, so their leaders are not listed.',
   unread_other: 'The consumers of {{count}} streams have not been loaded yet, so their leaders are not listed.',
   consumer: 'consumer {{name}}',
-  meta: 'This server is also the meta leader. It steps down from that role last, and the peers elect a new one.',
+  meta: 'This server is also the meta leader, and steps down from that role last.',
   metaGroup: 'Meta group',
   toAnyPeer: '{{from}} → elected by the peers',
   loads: 'Stream leaders · consumer leaders · messages written per second',

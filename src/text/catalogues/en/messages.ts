@@ -4,7 +4,6 @@ export default {
   notOffered: 'Messages are not available here',
   notOfferedBody: 'Browsing a stream requires the full console and a user that may read its messages.',
   seal: 'Seal…',
-  sealTitle: 'Seal stream',
   message: 'Message',
   seq: 'Sequence',
   subject: 'Subject',

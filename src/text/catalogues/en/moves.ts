@@ -27,12 +27,11 @@ export default {
       'A follower of this stream can move as it is. To move the leader’s replica, let the leader step down first.',
   },
   detour: {
-    title: 'Conclave changes the stream’s settings meanwhile',
     streams_one: '{{count}} stream gets temporary settings, to move safely',
     streams_other: '{{count}} streams get temporary settings, to move safely',
-    how: 'With Interest retention, a replica would be without its consumers during this change, and would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Until then the stream also keeps messages that no consumer needs, and if they fill it, it refuses new ones.',
-    interrupted: 'If Conclave is stopped in between, a finding says what is left to do.',
+    how: 'With Interest retention, a replica without its consumers would discard messages. If Conclave is stopped in between, a finding says what is left to do.',
     setBack: 'Set back temporary settings…',
+    risk: 'Conclave sets the retention to Limits, makes the change, and sets it back. Meanwhile, unneeded messages stay, and a full stream refuses new ones.',
   },
   backup: {
     first: 'Conclave backs up the stream first.',

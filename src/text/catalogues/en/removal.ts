@@ -33,4 +33,5 @@ export default {
   skips_other:
     'Consumers {{consumers}} can start again from the beginning, if they have already moved to the new server. On nats-server 2.11, they can also skip the messages that clients asked for while the move was stuck.',
   expires: 'Once the consumer has been inactive for its inactive threshold, the server deletes it with its position.',
+  stored: 'Stored messages.',
 } as const;

@@ -8,12 +8,11 @@ export default {
   none: 'No safe move would spread the replicas more evenly.',
   loads: 'Stream replicas and their size',
   how: 'One replica moves at a time, with its consumers, and is compared with the stream before the next. The meta leader chooses each new server, so the result may differ.',
-  elections_one: '{{count}} of them is a leader. Writes pause briefly for the election.',
-  elections_other: '{{count}} of them are leaders. Writes pause briefly for each election.',
   uneven:
     'Some servers keep more than others: tags, zones or limits rule out the emptier ones, or the meta leader would not choose them.',
   more: 'One run moves no more replicas than these. Plan again afterwards to move the rest.',
   unfit_one: '{{count}} stream is left out, because its replicas are not in sync.',
   unfit_other: '{{count}} streams are left out, because their replicas are not in sync.',
   leaders: 'Leaders do not follow automatically. Balance them under Placement.',
+  removed: 'Each old replica, once the new one is in sync.',
 } as const;

@@ -67,7 +67,6 @@ export default {
   askHost: '无法在嵌入框架中登录账户。请联系 Conclave 的运维人员，为其授予账户 {{name}} 的访问权限。',
   missing: 'Conclave 无法访问账户 {{name}}。',
   missingSeveral: 'Conclave 无法访问多个账户。',
-  needed: '需要账户访问权限',
   importInstead: '改为导入其 API',
   giveAdvisoriesDefault:
     '此账户的通告无法到达 Conclave，因此“活动”无法显示这里谁做了什么。需要一个可以订阅 $JS.EVENT.ADVISORY.> 的账户连接。',

@@ -19,7 +19,7 @@ export default {
   nothing: '所选的流都无法执行此操作。',
   effect: {
     streamMove_other: '将 {{count}} 个流的副本及其消费者迁出 {{server}}。',
-    streamStepDown_other: '{{count}} 个流的领导者将让位。每次选举期间写入会短暂暂停。',
+    streamStepDown_other: '{{count}} 个流的领导者让位。',
     streamScale_other: '将 {{count}} 个流调整为 R{{replicas}}。',
     streamPeerRemove_other: '从 {{count}} 个流中移除 {{server}} 上的副本。',
     streamPurge_other: '永久删除 {{count}} 个流的全部消息。',

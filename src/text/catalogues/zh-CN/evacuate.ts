@@ -2,8 +2,7 @@ export default {
   open: '迁空…',
   running: '正在迁空…',
   title: '迁空 {{server}}',
-  lead_other:
-    '{{server}} 上的每个副本都会在其他服务器上重建，新副本同步后再从此处移除。每次最多迁移 {{count}} 个流，每个流在迁移前后都会检查。期间流保持可用。',
+  lead_other: '每个副本都会在其他服务器上重建并检查，每次 {{count}} 个流。',
   allAtOnceLead: '通过一个请求同时迁移所有副本。迁空由服务器自行执行，因此无法暂停，但可以取消进行中的迁移。',
   metaFirst: '此服务器是元数据组领导者，因此会先让位。',
   seeMaintenance: '{{server}} 是否可以安全停止，请查看其维护页面。',
@@ -101,4 +100,5 @@ export default {
     notAvailable: '后台工作线程无响应。',
     notAvailable_service: 'Conclave 服务无响应。',
   },
+  removed: '{{server}} 上的每个副本，待新副本同步后移除。',
 } as const;

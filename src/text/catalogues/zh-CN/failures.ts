@@ -144,7 +144,6 @@ export default {
     direct: '直接投递每秒最多发送 {{rate}} 条消息。',
   },
   plan: {
-    title: '将会发生什么',
     nothing: '没有可发送的消息。',
     published_other: '{{count}} 条消息将发布到流 {{stream}}。',
     receives_other: '消费者 {{consumer}} 将收到 {{count}} 条消息。',
@@ -160,6 +159,7 @@ export default {
     inDoubt_other: '任务结束时有 {{count}} 条消息正在发送。只有未到达的才会再次发送。',
     mayRepeat_other: '{{count}} 条消息可能此前已到达，可能被处理两次。',
     skipped_other: '{{count}} 条消息不会发送',
+    sends_other: '重新发送 {{count}} 条消息',
   },
   start: {
     send_other: '发送 {{count}} 条消息',

@@ -3,7 +3,6 @@ export default {
   notOffered: '此处无法查看消息',
   notOfferedBody: '浏览流需要使用完整控制台，并以有权读取其消息的用户登录。',
   seal: '封存…',
-  sealTitle: '封存流',
   message: '消息',
   seq: '序列号',
   subject: '主题',

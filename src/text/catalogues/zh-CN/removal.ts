@@ -22,4 +22,5 @@ export default {
   skips_other:
     '消费者 {{consumers}} 如果已迁移到新的服务器，可能从头重新开始。在 nats-server 2.11 上，还可能跳过迁移停滞期间客户端请求过的消息。',
   expires: '消费者的不活跃时间达到其阈值后，服务器会将其连同消费位置一起删除。',
+  stored: '已存储的消息。',
 } as const;

@@ -1,0 +1,59 @@
+import { accountAndDomainOf } from '#domain/actions/commands/account-of.ts';
+import type { Command } from '#domain/actions/commands/command.ts';
+import { streamOf } from '#domain/actions/commands/subject.ts';
+import { streamPlace, type AccountId, type DomainName, type ServerName, type StreamKey } from '#domain/base/ids.ts';
+import { useAccountNames } from '#state/account/use-account-names.ts';
+import { useCluster, useServers } from '#state/cluster/use-rows.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { literal } from '#text/literal.ts';
+import { joinFacts } from '#text/locale.ts';
+import { Dialog, type DialogProps } from '#ui/dialog.tsx';
+import { useTranslation } from '#ui/translate.ts';
+import { ClusterLabel } from '#widgets/cluster-label.tsx';
+
+/** Where a plan acts. Empty for the whole cluster. */
+export interface PlanTarget {
+  readonly stream?: StreamKey;
+  readonly server?: ServerName;
+  readonly account?: AccountId;
+  readonly domain?: DomainName;
+}
+
+export function targetOf(command: Command): PlanTarget {
+  const stream = streamOf(command);
+  if (stream !== null) return { stream };
+  if ('server' in command) return { server: command.server };
+  return accountAndDomainOf(command) ?? ('domain' in command ? { domain: command.domain } : {});
+}
+
+/** Names the account, the cluster and the site, because each can have a stream of the same name. */
+export function PlanPlace({ target }: { readonly target: PlanTarget }) {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  const name = useCluster()?.name;
+  const stream = useStream(target.stream ?? null);
+  const server = useServers().rows.find((one) => one.name === target.server);
+  const { account, domain = server?.domain } = target.stream ? streamPlace(target.stream) : target;
+  const site = domain || (stream ?? server)?.cluster;
+  if (name === undefined) return null;
+  const cluster = literal(name);
+  return (
+    <>
+      <span data-testid="plan-place">
+        {joinFacts([
+          account === undefined
+            ? t('effects:place.cluster', { cluster })
+            : t('effects:place.account', { account: literal(nameOf(account)), cluster }),
+          ...(site && site !== name ? [t('effects:place.site', { site: literal(site) })] : []),
+        ])}
+      </span>
+      <ClusterLabel />
+    </>
+  );
+}
+
+/** The dialog of every plan. */
+export function PlanDrawer({ target, ...dialog }: Omit<DialogProps, 'closeLabel'> & { readonly target: PlanTarget }) {
+  const { t } = useTranslation();
+  return <Dialog place="drawer" closeLabel={t('actions:close')} context={<PlanPlace target={target} />} {...dialog} />;
+}
