@@ -7,6 +7,7 @@ let world: World;
 test.beforeAll(async () => {
   world = await startWorld({ fill: false });
   await createStream(world.cluster, { name: 'LIVE', subjects: ['live'], num_replicas: 3 });
+  await createStream(world.cluster, { name: 'STANDBY', mirror: { name: 'LIVE' } });
 });
 test.afterAll(() => world.dispose());
 
@@ -18,6 +19,7 @@ test('a purge whose count rises says so, and can then be confirmed while message
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Messages to purge').selectOption('keep');
   await expect(dialog).toContainText('Deletes 2 messages out of 3');
+  await expect(dialog).toContainText('keep what they have: STANDBY');
   await expect(dialog).not.toContainText('The count is rising');
 
   await publish();

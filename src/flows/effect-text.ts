@@ -36,13 +36,16 @@ export function describeEffect(
   };
 }
 
+export function discardsReplica(effect: Plan['effect']): boolean {
+  return effect.kind === 'copyGoes' || (effect.kind === 'replicasChange' && effect.to < effect.from);
+}
+
 /** Whatever its kind, a plan that removes messages begins with that. */
 function lossOf(t: Translate, plan: Plan, own: Answer | undefined): Answer | undefined {
   const { removes, effect } = plan;
-  if (removes === undefined) {
-    const discards = effect.kind === 'copyGoes' || (effect.kind === 'replicasChange' && effect.to < effect.from);
-    return own ?? (discards && plan.isByLeader ? { tone: 'unknown', title: t('effects:notCompared') } : undefined);
-  }
+  const isUncompared = discardsReplica(effect) && plan.isByLeader;
+  if (removes === undefined)
+    return own ?? (isUncompared ? { tone: 'unknown', title: t('effects:notCompared') } : undefined);
   const sideEffect = describeSideEffect(t, plan);
   const counted = sideEffect.length > 0 || own?.tone === 'crit' ? sideEffect : [describeRemoval(t, removes)];
   const [title = '', ...more] = [...counted, ...(own ? [own.title, ...(own.more ?? [])] : [])];

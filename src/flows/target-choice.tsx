@@ -109,7 +109,9 @@ function PlaceChoice({ command, plan, onChange }: PlaceProps) {
   if (tags === 'versionTooOld') return <p className="text-text-2">{t('moves:notByTag')}</p>;
   // The previous plan's tags stay while another replica is chosen. Report "no tags" only for an allowed plan.
   if (tags.length === 0 && chosen === undefined)
-    return plan?.permit.kind === 'allowed' ? <p className="text-text-2">{t('moves:notByName')}</p> : null;
+    return plan?.permit.kind === 'allowed' && plan.effect.kind === 'copyGoes' && plan.effect.candidates.length > 1 ? (
+      <p className="text-text-2">{t('moves:notByName')}</p>
+    ) : null;
   const others = chosen === undefined || tags.some(({ tag }) => tag === chosen) ? [] : [{ tag: chosen, servers: [] }];
   const options = [
     { value: '', label: t('moves:anyServer') },

@@ -7,6 +7,7 @@ import { Button } from '#ui/button.tsx';
 import { Dialog } from '#ui/dialog.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { ClusterLabel } from '#widgets/cluster-label.tsx';
 import { GuardedButton } from '#flows/guard/guarded-button.tsx';
 import { describeQueryFailure } from './failure-text.ts';
 import { useTypedName } from '#flows/use-typed-name.tsx';
@@ -41,6 +42,7 @@ export function ConfirmDialog({ title, body, confirm, toType, question, onConfir
   return (
     <Dialog
       title={title}
+      context={<ClusterLabel />}
       closeLabel={t('buckets:close')}
       onClose={onClose}
       actions={

@@ -58,7 +58,7 @@ function describeConversion(t: Translate, plan: HandoverPlan, figures: FiguresOf
   return {
     loss: { tone: 'ok', title: t('handovers:plan.keeps', { count: messages }), more: [t('handovers:plan.asTheyAre')] },
     changes: [t(`handovers:plan.${way}`)],
-    removed: [t('handovers:plan.previousStays')],
+    removed: [t(plan.removes ? 'removal:stored' : 'effects:nothing'), t('handovers:plan.previousStays')],
     clients: [
       t(isTwice && way === 'mirror' ? 'handovers:plan.paused.twice' : 'handovers:plan.paused.once', { time }),
       ...(consumers > 0 ? [t('handovers:plan.carried', { count: consumers })] : []),

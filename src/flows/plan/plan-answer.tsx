@@ -32,7 +32,7 @@ export function PlanAnswer({ tone, title, more = [], isRefusal = false, announce
     >
       <Icon size={18} aria-hidden className={clsx('mt-px shrink-0', toneText[tone])} />
       <div className="flex min-w-0 flex-1 flex-col gap-1 text-text-2">
-        <p className={clsx('type-lead font-medium', toneText[tone])}>{title}</p>
+        <p className={clsx('text-[15px]/5 font-medium', toneText[tone])}>{title}</p>
         {more.map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}

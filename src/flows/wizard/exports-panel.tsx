@@ -13,6 +13,7 @@ import { RadioField } from '#ui/choice-field.tsx';
 import { CodeBlock } from '#ui/code-block.tsx';
 import { Segmented } from '#ui/segmented.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
+import { Fold } from '#flows/plan/fold.tsx';
 import type { FormTexts } from './form/form-texts.ts';
 
 export const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
@@ -67,25 +68,22 @@ export function ExportsPanel({ exports, command, inContext, warning }: ExportsPa
   const inDomain = place === null ? exports.cli.text : withDomainOption(place.domain, exports.cli.text);
   const cli = { ...exports.cli, text: inContext(inDomain, place?.account ?? null) };
   return (
-    <details className="rounded-panel border border-line bg-panel" data-testid="wizard-export" data-form={form}>
-      <summary className="type-section cursor-pointer px-3 py-2">{t('exports:title')}</summary>
-      <div className="flex flex-col gap-2 border-t border-line p-3">
-        {warning}
-        <div className="overflow-x-auto">
-          <Segmented
-            label={t('exports:copyAs')}
-            current={form}
-            options={[...forms, 'request' as const].map((id) => ({ id, label: t(`exports:form.${id}`) }))}
-            onChoose={setForm}
-          />
-        </div>
-        {form === 'request' ? (
-          <Request command={command} />
-        ) : (
-          <Exported label={t(`exports:form.${form}`)} {...(form === 'cli' ? cli : exports[form])} />
-        )}
+    <Fold title={t('exports:title')} data-testid="wizard-export" data-form={form}>
+      {warning}
+      <div className="overflow-x-auto">
+        <Segmented
+          label={t('exports:copyAs')}
+          current={form}
+          options={[...forms, 'request' as const].map((id) => ({ id, label: t(`exports:form.${id}`) }))}
+          onChoose={setForm}
+        />
       </div>
-    </details>
+      {form === 'request' ? (
+        <Request command={command} />
+      ) : (
+        <Exported label={t(`exports:form.${form}`)} {...(form === 'cli' ? cli : exports[form])} />
+      )}
+    </Fold>
   );
 }
 

@@ -42,8 +42,7 @@ export default {
     expired: 'The service no longer has the backup from before the change.',
   },
   tagged: 'The replica can only move to a server tagged {{tag}}. The stream’s placement settings do not change.',
-  notByName:
-    'You cannot choose the target: NATS selects it by tag, not by server name, and no tag distinguishes the eligible servers.',
+  notByName: 'You cannot choose the target: no tag distinguishes the eligible servers.',
   notByTag:
     'You cannot choose the target: servers before 2.11 accept a target tag only for streams without placement settings.',
 } as const;
