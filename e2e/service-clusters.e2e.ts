@@ -88,6 +88,7 @@ test('two clusters of one name share no rows, actions, audit log or drafts, in a
   await chooseAction(page, 'Step down leader…');
   await expect(page.getByTestId('dialog-subject')).toHaveText('us');
   await expect(page.getByTestId('plan-place')).toHaveText('Account APP in C1');
+  await expect(page.getByRole('dialog').getByTestId('cluster-label')).toHaveText('Production');
   await pressEnter(page.getByRole('dialog').getByRole('button', { name: /^Step down n/ }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);
   await page.keyboard.press('Escape');
