@@ -27,14 +27,29 @@ export function targetOf(command: Command): PlanTarget {
 }
 
 /** Names the account, the cluster and the site, because each can have a stream of the same name. */
-export function PlanPlace({ target }: { readonly target: PlanTarget }) {
+export function PlanPlace({ target: { stream, server, account, domain } }: { readonly target: PlanTarget }) {
+  const known = useServers().rows.find(({ name }) => name === server);
+  if (stream !== undefined) return <StreamPlace stream={stream} />;
+  return <Place account={account} site={domain || known?.domain || known?.cluster} />;
+}
+
+/** Apart, because it watches all streams. */
+function StreamPlace({ stream }: { readonly stream: StreamKey }) {
+  const { account, domain } = streamPlace(stream);
+  const cluster = useStream(stream)?.cluster;
+  return <Place account={account} site={domain || cluster} />;
+}
+
+function Place({
+  account,
+  site,
+}: {
+  readonly account: AccountId | undefined;
+  readonly site: string | null | undefined;
+}) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const name = useCluster()?.name;
-  const stream = useStream(target.stream ?? null);
-  const server = useServers().rows.find((one) => one.name === target.server);
-  const { account, domain = server?.domain } = target.stream ? streamPlace(target.stream) : target;
-  const site = domain || (stream ?? server)?.cluster;
   if (name === undefined) return null;
   const cluster = literal(name);
   return (
