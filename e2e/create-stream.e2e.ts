@@ -65,7 +65,7 @@ test(
     await page.keyboard.type('duplicate');
     await field(page, 'Duplicate window').fill('5m');
     await page.keyboard.press('Enter');
-    await expect(page.locator('[data-field-name="maxAge"]')).toContainText('36h');
+    await expect(page.locator('[data-field-name="maxAge"]')).toContainText(/1\sd\s12\sh/);
     await page.getByText('Export', { exact: true }).press('Enter');
     for (const form of ['JSON', 'Kubernetes', 'Terraform', 'Request']) {
       await page.getByRole('button', { name: form, exact: true }).press('Enter');
