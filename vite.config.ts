@@ -5,6 +5,7 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { withoutArgumentReaders } from './scripts/setup/argument-readers.ts';
 import { buildName } from './scripts/setup/build.ts';
 import { licensePlugins } from './scripts/setup/licenses.ts';
+import { manualPlugin, manualStyles } from './scripts/setup/manual.ts';
 import { sdkPlugin } from './scripts/setup/sdk.ts';
 import { documentPolicy } from './src/service/http/headers.ts';
 
@@ -63,6 +64,7 @@ export default defineConfig({
     licenses.collect(),
     licenses.write,
     sdkPlugin,
+    manualPlugin,
   ],
   define: {
     __BUILD__: JSON.stringify(buildName()),
@@ -86,7 +88,12 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       output: { codeSplitting: { groups: [first, shared] } },
-      input: { index: at('./index.html'), wall: at('./wall.html'), embed: at('./embed.html') },
+      input: {
+        index: at('./index.html'),
+        wall: at('./wall.html'),
+        embed: at('./embed.html'),
+        manual: at(manualStyles),
+      },
     },
   },
 });

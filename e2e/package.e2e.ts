@@ -7,6 +7,7 @@ import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { launchService } from '#scripts/service/process.ts';
 import { root } from '#scripts/setup/run.ts';
+import { expectCleanInBothThemes } from './support/axe.ts';
 import { serverRow } from './support/console.ts';
 import { pack } from './support/package.ts';
 import { expect, test } from './support/test.ts';
@@ -23,7 +24,7 @@ test.beforeAll(async () => {
 test.afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 test('the package holds the program, the pages and their licenses, and depends on nothing', () => {
-  expect(paths.filter((path) => !/^dist\/(assets\/|favicon-)/.test(path)).toSorted()).toEqual([
+  expect(paths.filter((path) => !/^dist\/(assets\/|manual\/|favicon-)/.test(path)).toSorted()).toEqual([
     'LICENSE',
     'README.md',
     'dist-service/conclave.js',
@@ -52,7 +53,7 @@ test('the package holds the program, the pages and their licenses, and depends o
   expect(read(manifest.bin.conclave).includes('devDependencies')).toBe(false);
 });
 
-test('the program runs from the packed files alone', async ({ page }) => {
+test('the program and its manual work from the packed files alone', async ({ page, context }) => {
   const { path: binary } = await ensureNatsServer({ line: newestLine });
   const cluster = await startCluster({ binary, names: ['n1', 'n2', 'n3'], websocket: false });
   try {
@@ -66,6 +67,26 @@ test('the program runs from the packed files alone', async ({ page }) => {
     try {
       await page.goto(service.oneTimeAddress);
       await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'answering');
+      const opened = async (act: () => Promise<void>) => (await Promise.all([context.waitForEvent('page'), act()]))[0];
+
+      const help = await opened(() => page.getByRole('link', { name: 'Help' }).click());
+      await expect(help.getByRole('heading', { level: 1 })).toHaveText('Overview');
+      await expect(help.getByRole('banner')).toContainText(manifest.version);
+      await expect(help.getByRole('img').first()).not.toHaveJSProperty('naturalWidth', 0);
+      await expectCleanInBothThemes(help);
+      await help.close();
+
+      await page.getByRole('button', { name: 'Jump to' }).click();
+      await page.getByRole('combobox').fill('back up a stream');
+      const backUp = await opened(() => page.getByRole('option', { name: /^Back up a stream\s*Manual/ }).click());
+      await expect(backUp.locator(':target')).toHaveText('Back up a stream');
+      await backUp.close();
+
+      await cluster.server('n3').kill();
+      await page.getByTestId('incident-row').getByRole('link').first().click({ timeout: 30_000 });
+      const finding = await opened(() => page.getByTestId('incident-guide').getByRole('link', { name: 'Manual' }).click());
+      await expect(finding.locator(':target')).toHaveText(/^server[A-Z]/);
+      await expect(finding.locator(':target')).toBeInViewport();
     } finally {
       await service.stop();
     }

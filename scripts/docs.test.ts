@@ -44,7 +44,7 @@ test('every screenshot is shown on a page', () => {
   expect(filesIn('docs/screenshots').filter((file) => !shown.includes(file))).toEqual([]);
 });
 
-test('every page that a message or a comment of the product names exists', () => {
+test('every page that a comment of the product names exists', () => {
   const named = [...filesIn('src'), ...filesIn('examples')]
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
     .flatMap((file) => read(file).match(/(?<!\w\/)docs\/[\w/-]+\.md(#[\w-]+)?/g) ?? []);

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fingerprint, isTestCode, listFiles } from './checkout.ts';
+import { manualSources } from './manual-sources.ts';
 import { cacheDirectory, root, runPackage } from './run.ts';
 
 /** All inputs of a build are among these. */
@@ -14,12 +15,15 @@ const inputs = [
   'vite.service.config.ts',
   'scripts/setup/argument-readers.ts',
   'scripts/setup/licenses.ts',
+  'scripts/setup/manual.ts',
+  'scripts/setup/manual-page.ts',
+  'scripts/setup/manual-sources.ts',
   'scripts/setup/sdk.ts',
   'package.json',
   'package-lock.json',
 ];
 
-export const buildInputs = () => inputs.flatMap(listFiles).filter((file) => !isTestCode(file));
+export const buildInputs = () => [...inputs.flatMap(listFiles), ...manualSources()].filter((file) => !isTestCode(file));
 
 /** Arguments of `vite build`, and its output. */
 export interface BuildVariant {

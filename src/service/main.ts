@@ -2,6 +2,7 @@ import './require-node.ts';
 import { setMaxListeners } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
+import { packagedPages } from './manual.ts';
 import { name, version } from '../../package.json';
 import type { DurationMs } from '#domain/base/time.ts';
 import { systemClock } from '#engine/system-clock.ts';
@@ -94,7 +95,7 @@ async function runTask(
 
 async function serve(line: CommandLine, log: Terminal): Promise<Result<string, StartFailure>> {
   ignoreReloadSignals(log.warn);
-  const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
+  const pagesFolder = fileURLToPath(packagedPages);
   const program = { build: __BUILD__, pagesFolder, script: new URL(import.meta.url) };
   const setup = readSetup(line, process.env, program, log);
   if (!setup.ok) return setup;

@@ -9,6 +9,7 @@ import {
 import type { ConfigFault } from '#domain/session/installation/config-fault.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { unicodeText } from '#lib/unicode-text.ts';
+import { manualFile } from './manual.ts';
 import { notUnicode, type StartFailure } from './failure.ts';
 
 /** A shorter code could be guessed. */
@@ -48,7 +49,7 @@ export function readConfigFile(file: string, warn: (text: string) => void): Resu
       problem: `${file} is invalid: ${faults.map(describe).join('; ')}.`,
       next: faults.some((fault) => 'part' in fault && fault.part === 'embed')
         ? originsRule
-        : 'Correct it. The settings are listed in docs/reference/config.md.',
+        : `Correct it. The settings are listed in ${manualFile('config')}`,
     });
   for (const fault of parsed.faults) warn(`${file}: ${describe(fault)}.`);
   return ok(parsed.config);

@@ -8,6 +8,7 @@ import { sleep } from '#lib/waiting.ts';
 import { englishTranslator } from '#text/english.ts';
 import { withLabel } from '#text/locale.ts';
 import { describeComparison, describeHindrance } from '#text/verification.ts';
+import { manualFile } from './manual.ts';
 import { readClusters } from './clusters/read-clusters.ts';
 import type { ServiceFlags } from './command-line.ts';
 import type { StartFailure } from './failure.ts';
@@ -72,6 +73,6 @@ function report(name: string, verification: StreamVerification): string {
     if (attempt.why.kind === 'needsLeaders' || attempt.why.kind === 'consumerRefused')
       lines.push('Add --move-leaders. Each election interrupts publishing briefly.');
   } else if (comparison !== null) lines.push(...describeComparison(t, comparison));
-  if (verdict === 'different') lines.push('For the repair, see docs/use/verify-replicas.md.');
+  if (verdict === 'different') lines.push(`For the repair, see ${manualFile('verify')}`);
   return lines.join('\n  ');
 }

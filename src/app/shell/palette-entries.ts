@@ -24,6 +24,8 @@ export interface PaletteEntry {
   readonly keys?: readonly string[];
   /** It belongs to another cluster, and so to another document. */
   readonly leaves?: true;
+  /** It opens beside the console. */
+  readonly isManual?: true;
 }
 
 /** An action on entries of one kind. Choosing it opens its plan or its form, and sends nothing. */

@@ -10,6 +10,8 @@ export interface PaletteIndex {
   readonly subject?: PaletteEntry | null;
   /** What can be done with that subject. They follow it, and have room too. */
   readonly tools?: readonly PaletteEntry[];
+  /** Sections of the manual. They take the room that is left at the very end, so Enter never prefers one. */
+  readonly manual?: readonly PaletteEntry[];
 }
 
 /** Fewer letters than these are more likely the start of a name than of an action. Chinese needs only two. */
@@ -20,7 +22,7 @@ const namesAction = /^(?:.{3}|\p{Script=Han})/u;
  * address of the current page, whose actions come first.
  */
 export function searchPalette(
-  { entries, actions, unlisted = 0, subject, tools = [] }: PaletteIndex,
+  { entries, actions, unlisted = 0, subject, tools = [], manual = [] }: PaletteIndex,
   query: string,
   here: string,
   maxResults: number,
@@ -46,7 +48,7 @@ export function searchPalette(
     })),
   ];
   return {
-    shown: [...shown, ...last],
+    shown: [...shown, ...last, ...manual].slice(0, maxResults),
     more: unlisted + named.length + offered.length - shown.length,
   };
 }

@@ -38,7 +38,8 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const go = (entry: PaletteEntry | undefined) => {
     if (entry === undefined) return;
     onClose();
-    if (entry.leaves) void leaveFor(entry.href);
+    if (entry.isManual) open(entry.href, '_blank', 'noopener');
+    else if (entry.leaves) void leaveFor(entry.href);
     else location.assign(entry.href);
   };
   const onKeys = (event: KeyboardEvent) => {

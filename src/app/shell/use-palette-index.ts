@@ -36,6 +36,7 @@ import {
 } from './palette-entries.ts';
 import type { PaletteIndex } from './palette-search.ts';
 import { subjectToolEntries, toolEntries } from './palette-tools.ts';
+import { useManualEntries } from './use-manual-entries.ts';
 import { useScreens } from './use-screens.ts';
 
 /** Offered only in the states that call for them, which the stream's own menu knows. */
@@ -136,10 +137,11 @@ export function usePaletteIndex(
   const unlisted = candidates.isCurrent ? candidates.more : 0;
   const route = useSubjectRoute(query, streams.rows);
   const isPartial = streams.isReading || row?.summary.unseenAccounts.length !== 0;
+  const manual = useManualEntries(query);
   return useMemo(() => {
     const subject = route && subjectEntry(t, cluster, route, isPartial || route.isReading);
-    return { ...index, unlisted, isReading, subject, tools: subjectToolEntries(t, cluster, tools, query) };
-  }, [t, cluster, index, unlisted, isReading, route, isPartial, tools, query]);
+    return { ...index, unlisted, isReading, subject, manual, tools: subjectToolEntries(t, cluster, tools, query) };
+  }, [t, cluster, index, unlisted, isReading, route, isPartial, tools, query, manual]);
 }
 
 const noCandidates = { rows: [], more: 0, query: null, among: 0 };

@@ -9,6 +9,7 @@ import { Mark } from '#ui/mark.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { useNow } from '#ui/use-now.ts';
+import { ManualLink } from '#widgets/manual-link.tsx';
 
 /** For the top of the page, where it is seen. Empty unless deliveries fail. */
 export function WebhookWarning() {
@@ -32,7 +33,10 @@ export function WebhookLine() {
   return (
     <div data-testid="webhook" className="type-small flex flex-wrap items-center gap-x-3 gap-y-2 text-text-2">
       {typeof state === 'string' ? (
-        <p>{state === 'none' ? t('webhook:none') : t('webhook:unknown')}</p>
+        <>
+          <p>{state === 'none' ? t('webhook:none') : t('webhook:unknown')}</p>
+          <ManualLink section="webhook" />
+        </>
       ) : (
         <>
           <Deliveries status={state} />

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
+import { manualFile } from '#service/manual.ts';
 import { isLoopback } from './addresses.ts';
 
 /** Who can reach the service. */
@@ -41,7 +42,7 @@ function checkSignIn(flags: ServiceFlags, { address, url }: Exposure): StartFail
   if (ways.every((way) => flags[way] === undefined))
     return {
       problem: `With this ${isLoopback(address) ? '--url' : '--listen'}, other machines can reach the service, so people need a way to sign in.`,
-      next: 'Put a password for "admin" into a file, and name it with --admin-password-file or CONCLAVE_ADMIN_PASSWORD_FILE. Or run "conclave user add NAME --role administrator --auth-passwords FILE", and start the service with the same --auth-passwords. Or use --oidc-issuer, --auth-tokens, or --auth-header behind a proxy. See docs/operate/deploy.md.',
+      next: `Put a password for "admin" into a file, and name it with --admin-password-file or CONCLAVE_ADMIN_PASSWORD_FILE. Or run "conclave user add NAME --role administrator --auth-passwords FILE", and start the service with the same --auth-passwords. Or use --oidc-issuer, --auth-tokens, or --auth-header behind a proxy. See ${manualFile('deploy')}`,
     };
   if (flags['code-file'] !== undefined)
     return {

@@ -35,14 +35,14 @@ export const accessOptions = {
   'allow-http': { type: 'boolean' },
 } as const;
 
-export const accessUsage = `People, each a viewer, operator or administrator (docs/operate/sign-in.md):
+export const accessUsage = `People, each a viewer, operator or administrator:
   conclave open --role ROLE --name NAME     a one-time address for that person
   conclave user add NAME --role ROLE --auth-passwords FILE    asks for the password, or reads it from stdin
   conclave token add NAME --role ROLE --auth-tokens FILE      prints the token, once
   conclave user|token change NAME ...       a new password or token; with --role or --account, only that
   conclave user|token remove NAME ...
 
-  --account ACCOUNT           with these commands: the person sees only this account (docs/embed/tenants.md)
+  --account ACCOUNT           with these commands: the person sees only this account
   --cluster LABEL             with "user" and "token": the role counts only in this cluster
   --admin-password-file FILE  let in the administrator "admin", with the password in this file
   --auth-passwords FILE       let in the people of this file, by name and password
@@ -53,7 +53,7 @@ export const accessUsage = `People, each a viewer, operator or administrator (do
                               LABEL=ROLE for one cluster
   --proxy-from ADDRESS        the proxy's IP address or CIDR range; repeatable
 
-Single sign-on with OpenID Connect, which needs --url and --auth-roles (docs/operate/single-sign-on.md):
+Single sign-on with OpenID Connect, which needs --url and --auth-roles:
   --oidc-issuer URL           the provider. Register the address of --url with /oidc/callback there
   --oidc-client-id ID         with --oidc-client-secret-file FILE, unless the client is public
   --oidc-ca FILE              the provider's private CA
@@ -62,7 +62,7 @@ Single sign-on with OpenID Connect, which needs --url and --auth-roles (docs/ope
   --oidc-name-claim NAME      default: email, if the provider has verified it
   --oidc-groups-claim NAME    default groups
 
-From other machines, which needs one of these ways to sign in (docs/operate/deploy.md):
+From other machines, which needs one of these ways to sign in:
   --url URL                   the one address that people open, such as https://console.example.com
   --listen ADDRESS            an IP address of this machine, or 0.0.0.0; default 127.0.0.1
   --https-cert FILE           serve HTTPS with this certificate, and --https-key FILE

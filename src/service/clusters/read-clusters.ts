@@ -7,6 +7,7 @@ import { resolveAccountTarget, resolveTarget, type NatsTarget } from '#service/n
 import { readSettings, type ClusterConfig } from '#service/settings.ts';
 import { safeName } from '#service/state/safe-name.ts';
 import { terminalOf, type Terminal } from '#service/terminal.ts';
+import { manualFile } from '#service/manual.ts';
 import { ambiguousClusters, ambiguousOptions, foreignAccount, type LabelledTarget } from './ambiguity.ts';
 import { forCluster, splitLabel } from './labels.ts';
 import { readStreaming, type StreamingSetup } from './read-streaming.ts';
@@ -58,7 +59,7 @@ export function readClusters(
   if (!Number.isInteger(maxSeries) || maxSeries < 0 || maxSeries > 100_000)
     return err({
       problem: '--metrics-series must be a number from 0 to 100000.',
-      next: 'See docs/operate/metrics.md.',
+      next: `See ${manualFile('metrics')}`,
     });
   const systems = readStreaming(flags, env, labels);
   if (!systems.ok) return systems;

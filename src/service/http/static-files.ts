@@ -18,6 +18,7 @@ const types: Readonly<Record<string, string>> = {
   '.ts': 'text/plain; charset=utf-8',
   '.sri': 'text/plain; charset=utf-8',
 };
+export const contentTypeOf = (path: string): string => types[extname(path)] ?? 'application/octet-stream';
 const compressible = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt']);
 
 /**
@@ -54,7 +55,7 @@ export function sendFile(
     end(response, 404, 'There is no such file.');
     return;
   }
-  response.setHeader('Content-Type', types[extname(name)] ?? 'application/octet-stream');
+  response.setHeader('Content-Type', contentTypeOf(name));
   response.setHeader('Cache-Control', name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache');
   if (compressible.has(extname(name))) {
     response.setHeader('Vary', 'Accept-Encoding');

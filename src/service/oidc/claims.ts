@@ -1,6 +1,7 @@
 import { isRecord } from '#lib/is-record.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { isOutsideName, type NamedPerson } from '#service/access/roles-file.ts';
+import { manualFile } from '#service/manual.ts';
 import type { OidcSetup } from './oidc-setup.ts';
 
 export type ProviderClaims = Readonly<Record<string, unknown>>;
@@ -66,8 +67,7 @@ export function personInClaims(
   return ok({ name: name.normalize(), groups: groups.map((group) => group.normalize()) });
 }
 
-const unverifiedAdvice =
-  'Its claim "email_verified" is false. Mark the address as verified at the provider, or set --oidc-name-claim to a claim that people cannot choose, such as sub. authentik sends false for everyone until its scope mapping for "email" is changed. See docs/operate/single-sign-on.md.';
+const unverifiedAdvice = `Its claim "email_verified" is false. Mark the address as verified at the provider, or set --oidc-name-claim to a claim that people cannot choose, such as sub. authentik sends false for everyone until its scope mapping for "email" is changed. See ${manualFile('singleSignOn')}`;
 
 const uncheckedAdvice =
   'It sends no claim "email_verified". Set --oidc-name-claim to a claim that people cannot choose: oid at Entra ID, otherwise sub. If nobody can choose their address there, give --oidc-name-claim email.';

@@ -5,6 +5,7 @@ import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
 import { httpUrl, proxyFor } from '#service/http/outbound.ts';
 import { readSecret } from '#service/read-secret.ts';
+import { manualFile } from '#service/manual.ts';
 import { webhookFormats, type WebhookFormat } from './formats.ts';
 import type { Endpoint } from './post.ts';
 
@@ -17,7 +18,7 @@ export interface WebhookSetup {
   readonly link: string | null;
 }
 
-const seeDocs = 'See docs/operate/webhook.md.';
+const seeDocs = `See ${manualFile('webhook')}`;
 
 /** `null` without a webhook. No message quotes a value or a path, because a misplaced one may be the secret. */
 export function readWebhookSetup(

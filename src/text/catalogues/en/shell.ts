@@ -10,6 +10,7 @@ export default {
   runs_one: '{{count}} run',
   runs_other: '{{count}} runs',
   views: 'Views',
+  help: 'Help',
   more: 'More',
   moreScreens: 'More pages',
   tab: {

@@ -3,6 +3,7 @@ export default {
   close: 'Close',
   copy: 'Copy',
   copied: 'Copied',
+  manual: 'Manual',
   loading: 'Loading',
   notLoaded: 'Not loaded. Reload once Conclave’s web server responds.',
   retry: 'Try again',

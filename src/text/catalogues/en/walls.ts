@@ -44,16 +44,16 @@ export default {
     once: 'Open this address in the wall’s browser within {{days}} days. It signs in only the first browser that opens it, and keeps working there. It is not shown again.',
     changed:
       'The settings are part of the address. Open this one in the wall’s browser, which is still signed in, or replace its token file.',
-    own: 'This address holds no credentials. The wall signs in to the cluster as an observer, never as a user of the system account (docs/use/wall.md).',
+    own: 'This address holds no credentials. The wall signs in to the cluster as an observer, never as a user of the system account.',
     own_service:
       'This address opens only in a browser that is signed in as you. For a wall that runs unattended, ask an administrator.',
     done: 'Done',
   },
   loopback: {
     title: 'This address works only on this machine',
-    body: 'Other machines cannot reach {{host}}. For a wall elsewhere, host the pages under an address that it can reach (docs/operate/static-hosting.md).',
+    body: 'Other machines cannot reach {{host}}. For a wall elsewhere, host the pages under an address that it can reach.',
     body_service:
-      'Other machines cannot reach {{host}}. For a wall elsewhere, give the service an address with --url, or use a tunnel (docs/use/wall.md).',
+      'Other machines cannot reach {{host}}. For a wall elsewhere, give the service an address with --url, or use a tunnel.',
   },
   kiosk: {
     title: 'Starting unattended',

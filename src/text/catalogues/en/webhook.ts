@@ -1,8 +1,8 @@
 /** The state of the service's webhook, and those of its messages that are not about a finding. */
 export default {
-  none: 'No one is notified of incidents while this page is closed. For that, run the Conclave service with a webhook (docs/operate/webhook.md).',
+  none: 'No one is notified of incidents while this page is closed. For that, run the Conclave service with a webhook.',
   none_service:
-    'No one is notified of incidents while no page is open. For that, start the service with --webhook-file (docs/operate/webhook.md).',
+    'No one is notified of incidents while no page is open. For that, start the service with --webhook-file.',
   unknown: 'The state of the webhook is unknown.',
   level: {
     critical: 'Critical incidents and lost servers are sent to a webhook',

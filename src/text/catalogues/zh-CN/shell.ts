@@ -8,6 +8,7 @@ export default {
   runs_zero: '任务',
   runs_other: '{{count}} 个任务',
   views: '视图',
+  help: '帮助',
   more: '更多',
   moreScreens: '更多页面',
   tab: {

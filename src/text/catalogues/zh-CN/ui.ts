@@ -2,6 +2,7 @@ export default {
   close: '关闭',
   copy: '复制',
   copied: '已复制',
+  manual: '手册',
   loading: '加载中',
   notLoaded: '未能加载。请在 Conclave 的 Web 服务器响应后重新加载。',
   retry: '重试',

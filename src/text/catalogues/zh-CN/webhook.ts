@@ -1,7 +1,6 @@
 export default {
-  none: '此页面关闭后，发生故障时不会通知任何人。如需通知，请运行 Conclave 服务并配置 webhook（docs/operate/webhook.md）。',
-  none_service:
-    '没有页面打开时，发生故障不会通知任何人。如需通知，请使用 --webhook-file 启动服务（docs/operate/webhook.md）。',
+  none: '此页面关闭后，发生故障时不会通知任何人。如需通知，请运行 Conclave 服务并配置 webhook。',
+  none_service: '没有页面打开时，发生故障不会通知任何人。如需通知，请使用 --webhook-file 启动服务。',
   unknown: 'Webhook 的状态未知。',
   level: {
     critical: '严重故障和服务器失联会发送到 webhook',
