@@ -82,7 +82,7 @@ test('the program and its manual work from the packed files alone', async ({ pag
       await expect(backUp.locator(':target')).toHaveText('Back up a stream');
       await backUp.close();
 
-      await cluster.server('n3').kill();
+      await cluster.kill('n3');
       await page.getByTestId('incident-row').getByRole('link').first().click({ timeout: 30_000 });
       const finding = await opened(() => page.getByTestId('incident-guide').getByRole('link', { name: 'Manual' }).click());
       await expect(finding.locator(':target')).toHaveText(/^server[A-Z]/);

@@ -7,6 +7,7 @@ import { LazyClusterSwitch } from '#app/clusters/lazy-parts.tsx';
 import { RunsButton } from '#app/runs/runs-button.tsx';
 import { Crumbs } from './crumbs.tsx';
 import { Freshness } from './freshness.tsx';
+import { HelpLink } from './help-link.tsx';
 import { RespondingServers } from './responding-servers.tsx';
 
 const buttonClass =
@@ -44,6 +45,7 @@ export function TopBar({ onJump, onViews }: { readonly onJump: () => void; reado
             {t('shell:jump')}
             <Kbd>{apple ? '⌘ K' : 'Ctrl K'}</Kbd>
           </button>
+          <HelpLink />
         </div>
       </header>
     </>

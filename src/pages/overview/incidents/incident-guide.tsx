@@ -17,6 +17,7 @@ import { offerFocus } from '#ui/offer-focus.ts';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { findingTone, incidentTone, triageText, withPhase } from '#widgets/findings/incident-text.ts';
+import { ManualLink } from '#widgets/manual-link.tsx';
 import { Name } from '#widgets/name.tsx';
 import { CopySummary } from './copy-summary.tsx';
 import { GuideSections } from './guide-sections.tsx';
@@ -99,6 +100,7 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           {incident.phase !== 'resolved' && !consequence && <IntentAction finding={leadFinding(incident)} />}
           <CopySummary incident={incident} isLive={isLive} />
           {incident.phase !== 'resolved' && TriageActions !== undefined && <TriageActions incident={incident} />}
+          <ManualLink section={{ finding: (consequence ?? leadFinding(incident)).code }} className="ml-auto" />
         </footer>
       )}
       {incident && <RepairStatus incident={incident} />}
