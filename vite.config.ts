@@ -16,7 +16,7 @@ import { documentPolicy } from './src/service/http/headers.ts';
 const first: Rolldown.CodeSplittingGroup = {
   name: 'first',
   tags: ['$initial'],
-  test: /^(?!.*(\.html|\/src\/(flows|app\/entries|engine\/full)\b))/,
+  test: /^(?!.*(\.html|manual\.css|\/src\/(flows|app\/entries|engine\/full)\b))/,
 };
 
 /** What several screens use is one chunk too. Otherwise the overview alone takes a hundred requests, most for a few lines. */

@@ -83,8 +83,10 @@ test('the program and its manual work from the packed files alone', async ({ pag
       await backUp.close();
 
       await cluster.kill('n3');
-      await page.getByTestId('incident-row').getByRole('link').first().click({ timeout: 30_000 });
-      const finding = await opened(() => page.getByTestId('incident-guide').getByRole('link', { name: 'Manual' }).click());
+      await page.getByTestId('finding').getByRole('link').first().click({ timeout: 30_000 });
+      const finding = await opened(() =>
+        page.getByTestId('incident-guide').getByRole('link', { name: 'Manual' }).click(),
+      );
       await expect(finding.locator(':target')).toHaveText(/^server[A-Z]/);
       await expect(finding.locator(':target')).toBeInViewport();
     } finally {

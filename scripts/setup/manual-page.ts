@@ -6,6 +6,9 @@ import type { ManualEntry } from '#text/manual.ts';
 import { builtPath } from './manual-sources.ts';
 import { root } from './run.ts';
 
+/** The library's own way to render each token. */
+const plain = new Renderer();
+
 export interface ManualPage {
   readonly path: string;
   /** As HTML. */
@@ -43,20 +46,17 @@ export function renderPage(source: string, shipped: ReadonlySet<string>): Manual
       },
       link(token) {
         const href = resolve(token.href);
-        return href === null
-          ? this.parser.parseInline(token.tokens)
-          : Renderer.prototype.link.call(this, { ...token, href });
+        return href === null ? this.parser.parseInline(token.tokens) : plain.link.call(this, { ...token, href });
       },
       image(token) {
-        const html = Renderer.prototype.image.call(this, { ...token, href: resolve(token.href) ?? '' });
-        return html.replace('<img', '<img loading="lazy"');
+        return plain.image.call(this, { ...token, href: resolve(token.href) ?? '' });
       },
       // Both may scroll, which the keyboard must be able to do too.
       code(token) {
-        return Renderer.prototype.code.call(this, token).replace('<pre', '<pre tabindex="0"');
+        return plain.code.call(this, token).replace('<pre', '<pre tabindex="0"');
       },
       table(token) {
-        return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;
+        return `<div class="table" tabindex="0">${plain.table.call(this, token)}</div>\n`;
       },
       // A row that begins with codes, as those of findings do, can be linked to by each of them.
       tablerow({ text }) {

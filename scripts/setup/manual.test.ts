@@ -42,7 +42,7 @@ test('a page is marked in its own contents', () => {
 });
 
 test('everything that the search can find exists', () => {
-  expect(index.search(MiniSearch.wildcard).filter(({ id }) => !exists(id))).toEqual([]);
+  expect(index.search(MiniSearch.wildcard).filter(({ id }) => !exists(String(id)))).toEqual([]);
 });
 
 test.each([

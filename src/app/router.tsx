@@ -30,6 +30,7 @@ import { paths, streamTabs } from '#text/paths.ts';
 import { EmptyState } from '#ui/empty-state.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { describeLack } from '#widgets/lack-text.ts';
+import { ManualLink } from '#widgets/manual-link.tsx';
 import { aboutCluster } from './about-cluster.tsx';
 import * as pages from './screens.tsx';
 import { ClusterNames } from './shell/cluster-names.tsx';
@@ -210,7 +211,8 @@ function NoFlow({ name }: { readonly name: keyof Flows }) {
       title={t(isReadOnly ? 'shell:noFlow.title' : 'rights:title')}
       action={<a href="#/">{t('shell:notFound.action')}</a>}
     >
-      {lack === null ? t('shell:noFlow.body') : describeLack(t, lack)}
+      {lack === null ? t('shell:noFlow.body') : describeLack(t, lack)}{' '}
+      <ManualLink section={isReadOnly ? 'roles' : 'access'} className="align-top" />
     </EmptyState>
   );
 }

@@ -38,13 +38,12 @@ export const manualSections = {
   streaming: 'use/nats-streaming',
   access: 'operate/access-levels',
   deploy: 'operate/deploy',
-  staticHosting: 'operate/static-hosting',
   singleSignOn: 'operate/single-sign-on',
   webhook: 'operate/webhook',
   metrics: 'operate/metrics',
   troubleshooting: 'operate/troubleshooting',
   config: 'reference/config',
-  commandLine: 'reference/command-line',
+  roles: 'reference/roles',
 } as const;
 
 export type ManualSection = keyof typeof manualSections | { readonly finding: FindingCode };

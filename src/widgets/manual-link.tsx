@@ -18,7 +18,7 @@ export function ManualLink({ section, className }: { readonly section: ManualSec
     <a
       href={href}
       target="_blank"
-      className={clsx('inline-flex min-h-6 shrink-0 items-center gap-1.5 text-text-2 hover:text-text', className)}
+      className={clsx('inline-flex shrink-0 items-center gap-1.5 text-text-2 hover:text-text', className)}
     >
       <BookOpen size={14} aria-hidden />
       {t('ui:manual')}

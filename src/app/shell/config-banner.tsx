@@ -4,6 +4,7 @@ import { useInstallation } from '#state/installation.ts';
 import { literal } from '#text/literal.ts';
 import { joinSentences } from '#text/locale.ts';
 import { useTranslation, type Translate } from '#ui/translate.ts';
+import { ManualLink } from '#widgets/manual-link.tsx';
 import { Banner } from './banner.tsx';
 
 /** Maximum number of errors shown at once. The rest appear once these are fixed and the file is read again. */
@@ -16,18 +17,25 @@ export function ConfigBanner() {
   const hiding = faultsThatMayHideAudit(reading);
   const describeFaults = (faults: readonly ConfigFault[]) =>
     faults.slice(0, maxFaultsShown).map((fault) => describeConfigFault(t, fault));
+  const manual = <ManualLink section="config" />;
   if (hiding.length > 0) {
     return (
       <Banner
         tone="warn"
         title={t('config:locked')}
         body={joinSentences([...describeFaults(hiding), t('config:lockedBody')])}
+        action={manual}
       />
     );
   }
   if (reading.faults.length === 0) return null;
   return (
-    <Banner tone="unknown" title={t('config:unknownFields')} body={joinSentences(describeFaults(reading.faults))} />
+    <Banner
+      tone="unknown"
+      title={t('config:unknownFields')}
+      body={joinSentences(describeFaults(reading.faults))}
+      action={manual}
+    />
   );
 }
 

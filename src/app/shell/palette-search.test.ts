@@ -44,6 +44,12 @@ describe('the command palette', () => {
     expect(found('purge', '#/jobs/messages?seq=4').slice(0, 2)).toEqual(['purged', 'Purge… jobs']);
     expect(found('step', '#/ORDERS_2')[0]).toBe('Step down leader… ORDERS_2');
   });
+  it('keeps room for the manual below the actions, but not for a name', () => {
+    const texts = (query: string) =>
+      searchPalette({ ...index, manual: [entry('Section')] }, query, '#/', 3).shown.map(({ text }) => text);
+    expect(texts('step')).toEqual(['Step down leader… KV_orders', 'Step down leader… ORDERS_2', 'Section']);
+    expect(texts('jobs')).toEqual(['jobs']);
+  });
   it('does not take two letters for an action', () => {
     expect(found('pu')).toEqual(['purged']);
   });

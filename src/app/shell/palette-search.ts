@@ -10,7 +10,7 @@ export interface PaletteIndex {
   readonly subject?: PaletteEntry | null;
   /** What can be done with that subject. They follow it, and have room too. */
   readonly tools?: readonly PaletteEntry[];
-  /** Sections of the manual. They take the room that is left at the very end, so Enter never prefers one. */
+  /** Sections of the manual. They end the list, unless the query names something in the console. */
   readonly manual?: readonly PaletteEntry[];
 }
 
@@ -27,10 +27,10 @@ export function searchPalette(
   here: string,
   maxResults: number,
 ): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
-  const last = subject ? [subject, ...tools] : tools;
-  const room = maxResults - last.length;
   const words = wordsOf(query);
   const named = ranked(entries, words);
+  const last = [...(subject ? [subject] : []), ...tools, ...(named.length > 0 ? [] : manual)];
+  const room = maxResults - last.length;
   const offered = actions
     .flatMap((action) => {
       const rest = wordsBeside(`${action.label} ${action.words ?? ''}`, words);
@@ -48,7 +48,7 @@ export function searchPalette(
     })),
   ];
   return {
-    shown: [...shown, ...last, ...manual].slice(0, maxResults),
+    shown: [...shown, ...last],
     more: unlisted + named.length + offered.length - shown.length,
   };
 }

@@ -3,6 +3,7 @@ import { literal } from '#text/literal.ts';
 import { Message } from '#ui/message.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { ManualLink } from '#widgets/manual-link.tsx';
 import { problemConfig, type PageFacts } from './problem-config.ts';
 
 /** Explains a failed connection: what happened, why and what to do. With `page`, also the configuration that fixes it. */
@@ -32,7 +33,9 @@ export function ProblemNotice({ problem, page }: { readonly problem: ConnectProb
             />
           </p>
         )}
-        <p>{t(`problems:connect.${cause}.next`)}</p>
+        <p>
+          {t(`problems:connect.${cause}.next`)} <ManualLink section="troubleshooting" className="align-top" />
+        </p>
       </Notice>
     </div>
   );
