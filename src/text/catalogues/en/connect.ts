@@ -6,7 +6,7 @@ export default {
   observerLead:
     'Sign this wall in as an observer: a user of a monitoring account, which cannot change anything. Enter its inbox prefix under Advanced.',
   urls: 'Servers',
-  urlsHint: 'One URL per line. The first reachable one is used.',
+  urlsHint: 'One URL per line.',
   urlExample: 'wss://nats.example.com:443',
   known: 'Saved servers',
   forget: 'Forget {{url}}',
@@ -54,7 +54,7 @@ export default {
   inboxPrefixHint: 'For users that can receive replies under only one prefix, such as _INBOX_observer.',
   connect: 'Connect',
   connecting: 'Connecting',
-  memory: 'Credentials stay in memory until you close this tab. Only URLs are saved.',
+  memory: 'Credentials stay in this tab’s memory. Only URLs are saved.',
   detail: 'Details: {{detail}}',
   required: 'Fill in the required fields',
   config: 'Server configuration',

@@ -4,7 +4,7 @@ export default {
   lead: '从浏览器直接连接到 NATS 的 WebSocket 监听端口。系统用户能看到的内容最多。',
   observerLead: '请以观察者身份登录此大屏：即监控账户中无法做任何更改的用户。请在“高级”中填写其收件箱前缀。',
   urls: '服务器',
-  urlsHint: '每行一个 URL，使用第一个可连接的地址。',
+  urlsHint: '每行一个 URL。',
   urlExample: 'wss://nats.example.com:443',
   known: '已保存的服务器',
   forget: '移除 {{url}}',
