@@ -29,6 +29,7 @@ export function describeEffect(
   return {
     ...own,
     loss: lossOf(t, plan, own.loss),
+    isByCounts: discardsReplica(plan.effect),
     changes: [...(plan.backsUp && plan.permit.kind === 'allowed' ? [t('moves:backup.first')] : []), ...changes],
     removed: describeSideEffect(t, plan).length > 0 ? [t('removal:stored'), ...removed] : removed,
     risks: [...describeLostPositions(t, [plan]), ...(plan.detour ? [t('moves:detour.risk')] : []), ...risks],

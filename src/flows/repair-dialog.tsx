@@ -1,16 +1,18 @@
 import { useEffect, useState } from 'react';
 import type { Command, Outcome, Plan } from '#domain/actions/commands/command.ts';
 import { CopyRisks } from '#domain/actions/preconditions/copy-risk.ts';
-import { damagedOn } from '#domain/actions/preconditions/group.ts';
+import { damagedOn, leaderOf } from '#domain/actions/preconditions/group.ts';
 import { nextRepairStep, wayRuledOutBy, type RepairWay } from '#domain/actions/rules/repair.ts';
 import { runSteps, type SequencePort } from '#domain/actions/steps/run-steps.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { rebuildSource } from '#domain/cluster/verification/comparison.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import type { Result } from '#lib/result.ts';
 import { useCommand, type CommandCalls } from '#state/actions/use-command.ts';
 import { useCluster, useServers } from '#state/cluster/use-rows.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
+import { useVerifications } from '#state/cluster/use-verifications.ts';
 import { useMay, useMayBackUp, useMayRun } from '#state/sign-in/use-person.ts';
 import { literal } from '#text/literal.ts';
 import { Button } from '#ui/button.tsx';
@@ -141,6 +143,9 @@ function Step({ stream, size, step, onRuledOut, onConfirm }: StepProps) {
   const servers = useServers().rows;
   const accounts = useCluster()?.accounts ?? [];
   const mayBackUp = useMayBackUp();
+  const comparison = useVerifications([stream.key])[0]?.comparison;
+  // A verification that found no fault is older than the damage.
+  const isVerified = comparison?.faults.length ? rebuildSource(comparison, stream) === leaderOf(stream) : false;
   const closedWay = run.plan && wayRuledOutBy(run.plan);
   useEffect(() => {
     if (closedWay !== null) onRuledOut(closedWay);
@@ -155,6 +160,7 @@ function Step({ stream, size, step, onRuledOut, onConfirm }: StepProps) {
   const backsUp = back !== null && risks.of(stream, back) === 'needsBackup';
   const reword = (text: PlanText): PlanText => ({
     ...text,
+    ...(isVerified && { isByCounts: false }),
     changes: [describeStep(t, step, size)],
     risks: [...(text.risks ?? []), ...(backsUp ? [t('moves:backup.beforeScalingBack')] : [])],
     details: [...(text.changes ?? []), ...(text.details ?? [])],

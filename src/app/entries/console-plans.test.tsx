@@ -40,7 +40,7 @@ describe('a plan', () => {
     ).toEqual(['Cancel', 'Move replica…']);
     fireEvent.click(footer().getByText('Move replica…'));
     await until(() => footer().getByText('Move replica off n1'));
-    await shows('plan-answer', 'Removes no message');
+    await shows('plan-answer', 'By the counts, removes no message');
   });
 
   it('to seal says so, and shows durations in units', async () => {

@@ -18,7 +18,7 @@ export function detailOf(action: BulkAction) {
   };
 }
 
-/** What the whole run does. `copies`: the other streams that mirror or source its streams. */
+/** What the whole run does. `copies`: the other streams that mirror or source those that it deletes. */
 export function describeBulk(
   t: Translate,
   action: BulkAction,
@@ -38,7 +38,7 @@ export function describeBulk(
         ...(totals.consumersLost > 0 ? [t('bulk:consumersLost', { count: totals.consumersLost })] : []),
       ],
       clients: kind === 'streamDelete' ? [t('effects:publishersFail'), t('effects:consumersEnd')] : [],
-      risks: kind === 'streamDelete' ? describeCutOff(t, copies) : [],
+      risks: describeCutOff(t, copies),
       details,
     };
   const { replicasAdded: added, replicasRemoved: removed } = totals;
@@ -49,6 +49,7 @@ export function describeBulk(
       : removed > 0 && plans.some(({ isByLeader }) => isByLeader)
         ? { tone: 'unknown', title: t('effects:notCompared') }
         : undefined,
+    isByCounts: removed > 0,
     changes: [
       effect,
       ...(added > 0 ? [t('bulk:added', { count: added, bytes: formatBytes(totals.bytesCopied) })] : []),

@@ -92,6 +92,7 @@ export function BeforeStart({ server, cluster, known, refusal, pace, onPace }: B
   const fits = rows.length > 0 && rows.every(({ phase, detour }) => phase.kind === 'waits' && detour === undefined);
   const offersAll = fits && allHave(cluster.servers, 'evacuation');
   const text = {
+    isByCounts: true,
     changes: [
       t('evacuate:lead', { count: maxConcurrentMoves }),
       ...(remains.kind === 'left' && remains.leadsMeta ? [t('evacuate:metaFirst')] : []),

@@ -34,7 +34,7 @@ export function describeHandover(t: Translate, plan: HandoverPlan, figures: Plan
       : figures.kind === 'failOver'
         ? describeFailover(t, plan, figures)
         : describeReturn(t, figures, names);
-  const withNotes = (place: Exclude<keyof PlanText, 'loss'>) => [
+  const withNotes = (place: Exclude<keyof PlanText, 'loss' | 'isByCounts'>) => [
     ...(own[place] ?? []),
     ...plan.notes
       .filter(({ code }) => (places[code] ?? 'risks') === place)

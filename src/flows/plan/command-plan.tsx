@@ -12,7 +12,7 @@ import { describeServiceRefusal } from '#widgets/service-refusal.ts';
 import { isBlocked } from '#flows/blocked.ts';
 import { ConfirmCommandButton } from '#flows/command-run-parts.tsx';
 import { ConfirmationFields } from '#flows/confirmation-fields.tsx';
-import { describeEffect, discardsReplica } from '#flows/effect-text.ts';
+import { describeEffect } from '#flows/effect-text.ts';
 import type { TypedConfirmation } from '#flows/typed-confirmation.ts';
 import { VerifyFirst } from '#flows/verification/verify-first.tsx';
 import { CommandRefusal } from './command-refusal.tsx';
@@ -134,7 +134,6 @@ function checksOf(t: Translate, { basis, effect, isByLeader }: Plan): readonly P
     ...(effect.kind === 'leaderChanges'
       ? [t('actions:preflight.successors', { count: effect.candidates.length })]
       : []),
-    ...(discardsReplica(effect) && !isByLeader ? [t('actions:preflight.leaderIntact')] : []),
     ...(needsServer ? [t('actions:preflight.eligible', { count: effect.candidates.length })] : []),
   ].map((text): PlanCheck => ({ mark: 'ok', text }));
   return isByLeader && passed.length > 0

@@ -16,6 +16,8 @@ export const planQuestions = ['changes', 'removed', 'clients'] as const;
 export interface PlanText extends Partial<Readonly<Record<(typeof planQuestions)[number], readonly string[]>>> {
   /** The answer, unless it is that no message is removed. */
   readonly loss?: Answer | undefined;
+  /** It discards a replica, and only the counts say that the others have its messages. */
+  readonly isByCounts?: boolean;
   /** What can go wrong. Never folded. */
   readonly risks?: readonly string[];
   /** What nobody needs in order to decide. Folded. */
@@ -28,8 +30,10 @@ export interface PlanCheck {
 }
 
 /** The answer of a plan that can be carried out. */
-export function answerOf(t: Translate, { loss, risks = [] }: PlanText): Answer {
+export function answerOf(t: Translate, { loss, isByCounts, risks = [] }: PlanText): Answer {
   if (loss !== undefined) return loss;
+  if (isByCounts)
+    return { tone: risks.length === 0 ? 'ok' : 'warn', title: t('effects:byCounts'), more: [t('effects:countsOnly')] };
   return risks.length === 0
     ? { tone: 'ok', title: t('effects:noLoss') }
     : { tone: 'warn', title: t('effects:noLossButRisk') };

@@ -33,6 +33,7 @@ export function SpreadPlanView({ plan, refusal }: { readonly plan: SpreadPlan; r
     unfit > 0 && t('spread:unfit', { count: unfit }),
   ].filter((note) => note !== false);
   const text = {
+    isByCounts: true,
     changes: [t('spread:lead', { count, bytes })],
     removed: [t('spread:removed')],
     clients: [elections > 0 ? t('effects:leadersMove') : t('effects:nothing')],

@@ -3,17 +3,15 @@ import type { Plan } from '#domain/actions/commands/command.ts';
 import { useVerifications } from '#state/cluster/use-verifications.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { discardsReplica } from '#flows/effect-text.ts';
 import { Fold } from '#flows/plan/fold.tsx';
 import { Verifier } from './verifier.tsx';
 
 /** Offers a verification before plans that discard replicas, and shows the one that has stopped a plan. */
 export function VerifyFirst({ plans }: { readonly plans: readonly Plan[] }) {
   const streams = plans.flatMap(({ command, effect, permit }) => {
-    const isScaledDown = effect.kind === 'replicasChange' && effect.to < effect.from;
     const isDamaged = permit.kind === 'refused' && permit.reason === 'leaderDamaged';
-    return 'stream' in command && (isScaledDown || isDamaged || command.kind === 'streamPeerRemove')
-      ? [command.stream]
-      : [];
+    return 'stream' in command && (discardsReplica(effect) || isDamaged) ? [command.stream] : [];
   });
   return streams.length > 0 && <Offer streams={streams} />;
 }

@@ -130,7 +130,6 @@ export default {
     title_one: '{{count}} check passed',
     title_other: '{{count}} checks passed',
     repeated: 'Repeated before sending',
-    leaderIntact: 'No replica is known to hold messages that the leader lacks',
   },
   request: 'API request (sent once)',
   requestOver: 'API request (sent once, over the connection of account {{account}})',

@@ -230,4 +230,6 @@ export default {
   pausedClients: 'They can still acknowledge what they have received.',
   resetClients: 'From there on, acknowledged messages are delivered again.',
   nextPinned: 'The next client that pulls is pinned instead.',
+  byCounts: 'By the counts, removes no message',
+  countsOnly: 'Only a verification compares the replicas’ contents.',
 } as const;

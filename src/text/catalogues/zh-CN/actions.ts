@@ -123,7 +123,6 @@ export default {
     eligible_other: '{{count}} 台服务器符合放置新副本的条件',
     title_other: '{{count}} 项检查已通过',
     repeated: '发送前会再次检查',
-    leaderIntact: '未发现任何副本持有领导者缺少的消息',
   },
   request: 'API 请求（仅发送一次）',
   requestOver: 'API 请求（通过账户 {{account}} 的连接，仅发送一次）',

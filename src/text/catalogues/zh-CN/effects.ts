@@ -199,4 +199,6 @@ export default {
   pausedClients: '客户端仍可确认已收到的消息。',
   resetClients: '自该位置起，已确认的消息也会再次投递。',
   nextPinned: '下一个发起拉取的客户端将改为被固定。',
+  byCounts: '按消息数判断，不会移除任何消息',
+  countsOnly: '只有校验才会比较各副本的内容。',
 } as const;
