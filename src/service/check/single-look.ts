@@ -11,7 +11,7 @@ import { incidentJson } from '#service/api/rows.ts';
 import { verdictJson } from '#service/api/verdict.ts';
 import type { ServiceFlags } from '#service/command-line.ts';
 import type { StartFailure } from '#service/failure.ts';
-import { isStandingStill } from '#service/look/doubts.ts';
+import { isStandingStill, outlastsWatch, type NamedVerdict } from '#service/look/doubts.ts';
 import { judgeCluster } from '#service/look/judge-cluster.ts';
 import type { Judgement } from '#service/look/judge-read.ts';
 import { lookAtCluster } from '#service/passing-session.ts';
@@ -32,7 +32,10 @@ export function singleLook(flags: ServiceFlags, task: TaskContext): Promise<Resu
   );
 }
 
-export function reportOfLook({ view, suspected: seen }: Judgement, { status }: SessionHolder): CheckReport {
+export function reportOfLook(
+  { view, suspected: seen, verdicts = [] }: Judgement,
+  { status }: SessionHolder,
+): CheckReport {
   const t = englishTranslator();
   const verdict = verdictJson(t, { view, status });
   const incidents = [...(view?.rows('incidents')?.values() ?? [])];
@@ -40,6 +43,7 @@ export function reportOfLook({ view, suspected: seen }: Judgement, { status }: S
   const describe = (one: Finding) => `${describeFinding(t, one).title} (${one.code})`;
   const grave = [
     ...suspected.filter(({ severity }) => severity !== 'P3').map(describe),
+    ...slowToRaise(t, verdicts),
     ...standstills(t, view),
     ...damage(t, view),
   ];
@@ -57,10 +61,18 @@ export function reportOfLook({ view, suspected: seen }: Judgement, { status }: S
   );
 }
 
+function slowToRaise(t: Translate, verdicts: readonly NamedVerdict[]): readonly string[] {
+  return [...Map.groupBy(verdicts.filter(outlastsWatch), ({ code }) => code)].map(([code, alike]) => {
+    const names = alike.map(({ name }) => name);
+    return `a fault of ${nameList(t, names, maxNamesShown)} (${code})`;
+  });
+}
+
 /** Their rule has to watch them for a minute before it suspects them. */
 function standstills(t: Translate, view: Judgement['view']): readonly string[] {
-  const names = [...(view?.model.consumers.values() ?? [])]
-    .filter(isStandingStill)
+  if (view === null) return [];
+  const names = [...view.model.consumers.values()]
+    .filter((consumer) => isStandingStill(view.model, consumer))
     .map(({ stream, name }) => `${streamPlace(stream).name}/${name}`);
   return names.length === 0
     ? []

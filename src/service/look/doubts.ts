@@ -6,10 +6,11 @@ import { raiseAfter } from '#domain/cluster/diagnosis/hysteresis.ts';
 import { isSettled } from '#domain/cluster/diagnosis/meta/link-ends.ts';
 import { isDetached } from '#domain/cluster/diagnosis/replicas/assets.ts';
 import type { RowVerdict, RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import { minFailing } from '#domain/cluster/diagnosis/work/consumer-flow.ts';
 import { fillOf } from '#domain/cluster/diagnosis/work/fill.ts';
 import { hasMonitorMetadata } from '#domain/cluster/diagnosis/work/metadata.ts';
 import type { ClusterModel, ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
-import { isLongLived } from '#domain/cluster/model/consumer-plan.ts';
+import { isLongLived, longestWait } from '#domain/cluster/model/consumer-plan.ts';
 import { linksOf, upstreamOf, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
 import { thresholdFor, thresholdTable, type ThresholdName } from '#domain/session/installation/thresholds.ts';
 import { bucketOf } from '#domain/base/bucket-names.ts';
@@ -24,7 +25,11 @@ export interface Reading {
   readonly isHealthy: boolean;
   readonly candidates: readonly FindingCandidate[];
   /** Of streams and consumers, whether or not they have lasted. */
-  readonly verdicts: readonly RowVerdict[];
+  readonly verdicts: readonly NamedVerdict[];
+}
+
+export interface NamedVerdict extends RowVerdict {
+  readonly name: string;
 }
 
 /** What may only be due to servers that reply at different moments. A later read of the account can tell. */
@@ -55,14 +60,20 @@ export function* doubtsAbout({ sources, isHealthy, candidates, verdicts }: Readi
 }
 
 /** Advice raises no alarm. A warning that must last for minutes is only listed, however the watch would end. */
-function mustLast({ severity, holdFor = 0, raiseAfter: runs = raiseAfter }: FindingCandidate): boolean {
-  if (holdFor > watch) return severity === 'P1' || severity === 'P2';
+function mustLast(candidate: FindingCandidate): boolean {
+  const { severity, holdFor = 0, raiseAfter: runs = raiseAfter } = candidate;
+  if (holdFor > watch) return outlastsWatch(candidate);
   return holdFor > 0 || (runs > 1 && severity !== 'advice');
 }
 
 /** A queue that is read slowly is a little short of its limit at most reads. */
 function mustBeConfirmed({ code, holdFor = 0 }: RowVerdict): boolean {
   return (holdFor > 0 && holdFor <= watch) || code === 'streamNearlyFull';
+}
+
+/** It would be an incident if it lasted, which no watch is long enough to show. */
+export function outlastsWatch({ severity, holdFor = 0 }: RowVerdict): boolean {
+  return holdFor > watch && (severity === 'P1' || severity === 'P2');
 }
 
 const waits = Object.keys(thresholdTable).filter((name): name is ThresholdName => /-(for|after|window)$/.test(name));
@@ -141,15 +152,21 @@ function* aboutLink(
 
 function* aboutConsumer(sources: RuleSources, consumer: ConsumerModel, stream: StreamModel): Generator<Doubt> {
   const { group, delivered } = consumer;
-  if (group.leadership.kind !== 'led' || isStandingStill(consumer) || mayGiveUp(consumer)) yield 'watch';
+  if (group.leadership.kind !== 'led' || isStandingStill(sources.model, consumer) || mayGiveUp(consumer)) yield 'watch';
   if (mayLose(sources, consumer, stream)) yield 'watch';
   const isNotAhead = ({ streams }: ClusterModel) =>
     delivered.consumerSeq === 0 || delivered.streamSeq <= (streams.get(stream.key)?.state?.lastSeq ?? 0);
   if (!isNotAhead(sources.model)) yield { account: stream.account, isAnswered: isNotAhead };
 }
 
-export function isStandingStill({ delivery, config }: ConsumerModel): boolean {
-  return delivery !== 'open' && config !== null && isLongLived(config);
+/** It gets no messages, or gets the same ones again and again. Its rule needs a minute to tell. */
+export function isStandingStill({ now, streams }: ClusterModel, consumer: ConsumerModel): boolean {
+  const { delivery, config, stream, created, ackFloor, ackPending, redelivered, pending } = consumer;
+  if (config === null || !isLongLived(config)) return false;
+  if (delivery !== 'open') return true;
+  if (redelivered === 0 || ackPending === 0 || (!pending && ackPending < minFailing)) return false;
+  const serverNow = now - (streams.get(stream)?.clockShift ?? 0);
+  return serverNow - (ackFloor.lastActive ?? created ?? serverNow) > watch + 2 * longestWait(consumer);
 }
 
 function mayGiveUp({ config, redelivered, ackPending }: ConsumerModel): boolean {

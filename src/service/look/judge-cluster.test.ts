@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Thresholds } from '#domain/session/installation/thresholds.ts';
+import { isRecord } from '#lib/is-record.ts';
 import { ok } from '#lib/result.ts';
 import { heldSession } from '#testing/engine/held-session.ts';
 import { fakeClock } from '#testing/fakes/fake-clock.ts';
@@ -55,8 +56,8 @@ async function judge(cause: Cause, how = judgeCluster) {
     thresholds,
   });
   while (!holder.session?.modules) await advance(10);
-  const outcomeOf = ({ view, suspected }: Judgement) => ({
-    checked: reportOfLook({ view, suspected }, holder).status,
+  const outcomeOf = ({ view, suspected, verdicts = [] }: Judgement) => ({
+    checked: reportOfLook({ view, suspected, verdicts }, holder).status,
     hasWatched: holder.view?.hasJudged,
     status: verdictJson(t, { view, status: holder.status }).status,
     codes: [...(view?.rows('incidents')?.values() ?? [])]
@@ -151,6 +152,33 @@ describe('what one read only hints at is watched', () => {
       }),
     );
     expect(outcome).toMatchObject({ hasWatched: true, checked: 'unknown' });
+  });
+
+  /** Changes every part of a reply that has the field. */
+  const withEach = (field: string, change: object) => (reply: object) =>
+    JSON.parse(JSON.stringify(reply), (_, part: unknown) =>
+      isRecord(part) && field in part ? { ...part, ...change } : part,
+    ) as object;
+  const failing =
+    (ackedBefore: number): Cause =>
+    ({ edit, clock }) => {
+      const ack_floor = { consumer_seq: 90, stream_seq: 90, last_active: new Date(clock.now() - ackedBefore) };
+      edit('', withEach('num_redelivered', { num_ack_pending: 5, num_redelivered: 5, ack_floor }));
+    };
+  const unread =
+    (retention: string): Cause =>
+    ({ cluster, edit, clock }) => {
+      addStream(cluster, 'APP', 'JOBS', ['n1', 'n2', 'n3'], { config: { retention } });
+      edit('', withEach('last_ts', { last_ts: new Date(clock.now()) }));
+    };
+
+  it.each<[string, string, Cause]>([
+    ['a consumer that has only failed for ten minutes', 'unknown', failing(600_000)],
+    ['a consumer that fails and acknowledges', 'good', failing(0)],
+    ['a work queue without a consumer', 'unknown', unread('workqueue')],
+    ['an interest stream without a consumer', 'unknown', unread('interest')],
+  ])('%s is %s', async (_, checked, cause) => {
+    expect(await judge(cause)).toMatchObject({ checked });
   });
 
   it('an election that ends raises no alarm', async () => {

@@ -10,7 +10,7 @@ import { sleep } from '#lib/waiting.ts';
 import { formatBytes } from '#text/format.ts';
 import type { TaskContext } from '#service/task.ts';
 import { hasAllDetails, isCompleteRead } from './complete-read.ts';
-import { doubtsAbout, type Question } from './doubts.ts';
+import { doubtsAbout, type Question, type Reading } from './doubts.ts';
 import { judgeRead, type Judgement } from './judge-read.ts';
 
 const lookEvery: DurationMs = 50;
@@ -20,9 +20,11 @@ export async function judgeCluster(holder: SessionHolder, task: TaskContext): Pr
   const context = holder.session?.modules?.context;
   const answered = new AbortController();
   const watched = watchCluster(holder, { ...task, signal: AbortSignal.any([task.signal, answered.signal]) });
-  const read = context ? judgeByReads(holder, context, task.signal) : Promise.resolve(null);
+  const seen: Pick<Judgement, 'verdicts'> = {};
+  const onRead = ({ verdicts }: Reading) => Object.assign(seen, { verdicts });
+  const read = context ? judgeByReads(holder, context, task.signal, onRead) : Promise.resolve(null);
   try {
-    return await Promise.race([watched, read.then((judgement) => judgement ?? watched)]);
+    return Object.assign(await Promise.race([watched, read.then((judgement) => judgement ?? watched)]), seen);
   } finally {
     answered.abort();
   }
@@ -52,6 +54,7 @@ async function judgeByReads(
   holder: SessionHolder,
   context: ModuleContext,
   signal: AbortSignal,
+  onRead: (reading: Reading) => void,
 ): Promise<Judgement | null> {
   const { clock, collector, host, modules, identity } = context;
   const isOver = () => signal.aborted || holder.session?.modules !== modules;
@@ -71,6 +74,7 @@ async function judgeByReads(
 
   const first = await completeRead();
   if (first === null) return null;
+  onRead(first);
   const questions: Question[] = [];
   for (const doubt of doubtsAbout(first)) {
     if (doubt === 'watch') return null;

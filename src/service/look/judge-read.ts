@@ -5,7 +5,7 @@ import type { FindingCandidate, FindingRule } from '#domain/cluster/diagnosis/fi
 import { countProblems } from '#domain/cluster/diagnosis/incident.ts';
 import { advanceIncidents } from '#domain/cluster/diagnosis/incident-board.ts';
 import { assessReadiness } from '#domain/cluster/diagnosis/report/readiness.ts';
-import type { RowVerdict, RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
+import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 import { createRules } from '#domain/cluster/diagnosis/rules.ts';
 import { levelOf } from '#domain/session/access/levels.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
@@ -14,7 +14,7 @@ import { atMostOne, viewOf, type EngineView } from '#engine/session/engine-view.
 import type { ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { englishTranslator } from '#text/english.ts';
 import { overviewHeadline } from '#text/overview-headline.ts';
-import type { Reading } from './doubts.ts';
+import type { NamedVerdict, Reading } from './doubts.ts';
 
 /** What a command has found. */
 export interface Judgement {
@@ -22,6 +22,8 @@ export interface Judgement {
   readonly view: EngineView | null;
   /** What is wrong, but has not lasted long enough to be a finding. */
   readonly suspected: readonly Finding[];
+  /** What one read has shown of streams and consumers. Their rules suspect nothing before it has lasted. */
+  readonly verdicts?: readonly NamedVerdict[];
 }
 
 /** Runs every rule once, apart from the session's own rules, which go on counting their runs as if it had not. */
@@ -33,8 +35,8 @@ export function judgeRead(context: ModuleContext, view: EngineView, read: RuleSo
   balances.copies.imports = read.balances.copies.imports;
   balances.observe(model);
   const candidates: FindingCandidate[] = [];
-  const verdicts: RowVerdict[] = [];
-  const sources: RuleSources = { ...read, balances, onVerdict: (verdict) => verdicts.push(verdict) };
+  const verdicts: NamedVerdict[] = [];
+  const sources: RuleSources = { ...read, balances, onVerdict: (verdict, name) => verdicts.push({ ...verdict, name }) };
   const noted =
     (rule: FindingRule): FindingRule =>
     (input) =>

@@ -54,10 +54,10 @@ export interface RuleSources extends AccountSources {
   /** From the list of expected assets. */
   readonly deviations: readonly Deviation[];
   /** Told what is wrong with a stream or consumer, also before that has lasted long enough to be a result. */
-  readonly onVerdict?: (verdict: RowVerdict) => void;
+  readonly onVerdict?: (verdict: RowVerdict, name: string) => void;
 }
 
-export interface RowVerdict extends Pick<Finding, 'code'> {
+export interface RowVerdict extends Pick<Finding, 'code' | 'severity'> {
   readonly holdFor?: DurationMs;
 }
 

@@ -104,7 +104,7 @@ function unbound(one: FlowCase, { activeAt }: Progress): Verdict | null {
 }
 
 /** Fewer messages that keep coming back, while no other waits, hold nothing up. */
-const minFailing = 5;
+export const minFailing = 5;
 
 /** At its limit, a consumer with a long `ack_wait` delivers nothing for that long, so a P3 does not wait for it in full. */
 const longestAckWait: DurationMs = 240_000;

@@ -118,7 +118,7 @@ class Judgements<Of extends Row, Kept> {
     if (isHeld) this.suspects.set(row.key, { ...before, isKnown: false });
     if (one === null || verdict === null || verdict === 'unknown') return;
     if (!isMonitored(row.config, stream.config)) return;
-    input.onVerdict?.(verdict);
+    input.onVerdict?.(verdict, row.name);
     this.suspects.set(row.key, suspectOf(one, verdict, before));
   }
 }

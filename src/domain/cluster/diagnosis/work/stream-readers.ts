@@ -22,7 +22,9 @@ export function streamWithoutConsumer(): FindingRule {
     const { since, lastSeq } = (one.kept = one.earlier ?? { since: one.stamp.at, lastSeq: state.lastSeq });
     const isQueue = config.retention === 'workqueue';
     const messages = approximate(isQueue ? state.messages : subtract(state.lastSeq, lastSeq));
-    if (messages <= 0) return null;
+    // At first sight, only the time of its last message shows that an interest stream is written to.
+    const isWritten = !isQueue && !one.earlier && one.stamp.time - (state.lastTime ?? 0) < confirmed;
+    if (messages <= 0 && !isWritten) return null;
     const code = isQueue ? 'workQueueNoConsumer' : 'interestNoConsumer';
     const values = { messages, since: { time: since } };
     const causedBy = [`expectedMissing:${one.row.key}`, `expectedMissing:${one.row.account}`];
