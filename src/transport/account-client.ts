@@ -121,32 +121,34 @@ export function sendEachOnce(
   clock: Pick<Clock, 'after'>,
   messages: readonly ClientMessage[],
   deadlineMs: DurationMs,
-  onAnswer: (answer: Result<Uint8Array, TransportError>) => void,
+  onAnswer: (answer: Result<Uint8Array, TransportError>, index: number) => void,
 ): void {
   const connected = nativeOf(transport);
   if (!connected.ok) {
-    messages.forEach(() => onAnswer(connected));
+    messages.forEach((_, index) => onAnswer(connected, index));
     return;
   }
   const { link } = connected.value;
-  const waiting = new Map<ReplyInbox, Subject>();
+  const waiting = new Map<ReplyInbox, number>();
   const undo: Unsubscribe[] = [];
   const end = (inbox: ReplyInbox, answer: Result<Uint8Array, TransportError>) => {
-    if (!waiting.delete(inbox)) return;
+    const index = waiting.get(inbox);
+    if (index === undefined) return;
+    waiting.delete(inbox);
     inbox.close();
     if (waiting.size === 0) for (const one of undo) one();
-    onAnswer(answer);
+    onAnswer(answer, index);
   };
   const unknown = err({ code: 'outcomeUnknown' } as const);
   const giveUp = () => waiting.forEach((_, inbox) => end(inbox, unknown));
   const ownInbox = () => transport.inbox();
-  for (const message of messages) {
+  for (const [index, message] of messages.entries()) {
     const inbox: ReplyInbox = openReplyInbox(link, ownInbox, {
       message: ({ noResponders, payload }) => end(inbox, noResponders ? err({ code: 'noResponders' }) : ok(payload)),
       // The message may still have arrived. Only the response cannot come back.
       denied: () => end(inbox, unknown),
     });
-    waiting.set(inbox, message.subject);
+    waiting.set(inbox, index);
     const error = publishOver(transport, connected.value, message, inbox.subject);
     if (error !== null) end(inbox, err(error));
   }
@@ -154,7 +156,8 @@ export function sendEachOnce(
   undo.push(
     link.onDenied((denied) =>
       waiting.forEach(
-        (subject, inbox) => subject === denied && end(inbox, err({ code: 'denied', operation: 'publish' })),
+        (index, inbox) =>
+          messages[index]?.subject === denied && end(inbox, err({ code: 'denied', operation: 'publish' })),
       ),
     ),
     clock.after(deadlineMs, giveUp),

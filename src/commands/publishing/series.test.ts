@@ -87,6 +87,20 @@ describe('a series', () => {
     expect([await end, report()]).toMatchObject([{ kind: 'refused' }, { sent: 64, stored: 14, notStored: 50 }]);
   });
 
+  it('that gives up would go on after the last message that may be stored', async () => {
+    const { clock, end, answer, report } = await series({ from: 101 });
+    for (let at = 10; at < 64; at += 1) answer(at, { error: { code: 503, err_code: 10077, description: 'full' } });
+    await clock.pass(0);
+    for (let at = 0; at < 10; at += 1) answer(at);
+    await end;
+    expect(report()).toMatchObject({ sent: 64, stored: 10, next: 111, left: 9990 });
+  });
+
+  it('with one message ID sends a message only when the one before is acknowledged', async () => {
+    const { sent, acknowledge } = await series({ id: 'same' });
+    expect([sent.length, await acknowledge(10), await acknowledge(10)]).toEqual([1, 1, 1]);
+  });
+
   it('goes on after an election has lost all that was on its way', async () => {
     const { clock, end, acknowledge, report } = await series({ count: 100 });
     await clock.pass(5000);

@@ -67,7 +67,7 @@ export function publishMany(
   });
 }
 
-type Counts = { -readonly [Key in Exclude<keyof PublishManyReport, 'kind'>]: PublishManyReport[Key] };
+type Counts = { -readonly [Key in Exclude<keyof PublishManyReport, 'kind' | 'left'>]: PublishManyReport[Key] };
 
 /** `upTo`: how many messages of the series are admitted so far. */
 type AdmittedPart = Admitted<{ readonly config: StreamConfig; readonly upTo: number }>;
@@ -79,6 +79,8 @@ class PublishSeries {
   #window = 0;
   #failures = 0;
   #lastFailure: AccountQueryError | null = null;
+  /** No message from this number on can be stored, so a series that goes on there neither repeats nor skips one. */
+  #afterStored: number;
   #onSettled = (): void => undefined;
 
   constructor(
@@ -100,12 +102,16 @@ class PublishSeries {
     };
     // Without the shared inbox, each message takes a subscription, of which an account may allow only a few.
     const subscriptions = transport.link?.sharedInbox?.isDenied ? firstWindow : Infinity;
-    this.#largestWindow = Math.min(seriesWindow(args).messages, subscriptions);
+    // While a replicated stream stores a message, it refuses its duplicates instead of acknowledging them.
+    const isOneId = args.id !== null && !args.id.includes('{{n}}');
+    this.#largestWindow = isOneId ? 1 : Math.min(seriesWindow(args).messages, subscriptions);
+    this.#afterStored = args.from;
     this.#resize(0);
   }
 
   get report(): PublishManyReport {
-    return { kind: 'publishMany', ...this.#counts };
+    const { count, next } = this.#counts;
+    return { kind: 'publishMany', left: count + this.args.from - next, ...this.#counts };
   }
 
   get #unsettled(): number {
@@ -118,6 +124,7 @@ class PublishSeries {
     if (isRollup(this.args.headers)) return rollupUnconfirmed;
     const refusal = await this.#sendAll();
     await this.#untilAtMost(0);
+    this.#counts.next = this.#afterStored;
     return refusal ?? (this.#failures >= maxFailures ? this.#lastFailure : null);
   }
 
@@ -200,24 +207,26 @@ class PublishSeries {
       }
       messages.push(message);
     }
+    const first = this.#counts.next;
     this.#counts.sent += messages.length;
     this.#counts.next += messages.length;
     this.job.changed();
     const sentAt = clock.now();
     let hasFailed = false;
-    sender.sendEachOnce(this.transport, clock, messages, ackDeadline, (answer) => {
+    sender.sendEachOnce(this.transport, clock, messages, ackDeadline, (answer, index) => {
       const sent = sentOf(config, answer);
       // An election loses all of them at once, which is one failure.
       if (sent.ok) this.#failures = 0;
       else if (!hasFailed || !isPassing(sent.error)) this.#failures += 1;
       hasFailed ||= !sent.ok;
-      this.#settle(sent, clock.now() - sentAt < promptAck);
+      this.#settle(sent, first + index, clock.now() - sentAt < promptAck);
     });
     return refusal;
   }
 
-  #settle(sent: Sent, isPrompt: boolean): void {
+  #settle(sent: Sent, number: number, isPrompt: boolean): void {
     const counts = this.#counts;
+    const { notStored } = counts;
     if (sent.ok) {
       const { stream, sequence, duplicate } = sent.value;
       if (duplicate) counts.duplicates += 1;
@@ -230,6 +239,7 @@ class PublishSeries {
       if (sent.error.kind === 'refused') counts.refusal = sent.error.description;
       this.#lastFailure = sent.error;
     }
+    if (counts.notStored === notStored) this.#afterStored = Math.max(this.#afterStored, number + 1);
     this.#resize(sent.ok ? this.#window + (isPrompt ? 1 : -1) : 0);
     this.job.changed();
     this.#onSettled();

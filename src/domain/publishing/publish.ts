@@ -62,8 +62,10 @@ export interface PublishManyArgs {
 export interface PublishManyReport {
   readonly kind: 'publishMany';
   readonly count: number;
-  /** The number of the next message. */
+  /** The number of the next message. Once the series has ended, that of the first after all that may be stored. */
   readonly next: number;
+  /** From that number on. */
+  readonly left: number;
   readonly sent: number;
   readonly stored: number;
   /** Stored messages that were duplicates. */

@@ -31,7 +31,7 @@ export function PublishProgress({ control, question, onContinue }: PublishProgre
   const isRunning = view.state === 'running';
   const next = report?.next ?? 1;
   // After a completed run, offer the same count again.
-  const rest = report === null ? 0 : report.count - report.sent || report.count;
+  const rest = report === null ? 0 : report.left || report.count;
   return (
     <Panel
       title={t('client:publish.progress')}
