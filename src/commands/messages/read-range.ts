@@ -8,6 +8,7 @@ import { restAfter, type Probe } from '#domain/messages/reading/read-pace.ts';
 import { add, compare, type Count } from '#domain/base/count.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import { isSubject } from '#domain/base/subjects.ts';
+import { identityOf, streamSince } from '#domain/cluster/model/identity.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
@@ -37,7 +38,7 @@ export async function readRange(deps: PipelineDeps, range: RangeArgs, work: Step
   if (range.filter !== '' && !isSubject(range.filter)) return err({ kind: 'unsendable' });
   const before = await probe(deps, range);
   if (!before.ok) return before;
-  const replaced = ok({ ...notStarted(range), restMs: 0, isReplaced: true });
+  const replaced = ok({ ...notStarted(range), restMs: 0, isReplaced: true, identity: identityOf(before.value) });
   if (compare(before.value.lastSeq, range.to) < 0) return replaced;
   const reader =
     work.only ?? takeReader(deps, range, before.value.leader) ?? new RangeReader(deps, range, before.value);
@@ -49,13 +50,13 @@ export async function readRange(deps: PipelineDeps, range: RangeArgs, work: Step
   const { sequences, ...progress } = taken.value;
   const { next } = progress;
   // Only the stream's first sequence after the read tells whether a gap is due to expiry.
-  const after = sequences.length === sequencesBefore(next, range.from) ? before : await probe(deps, range);
+  const after = await probe(deps, range);
   if (!after.ok) return after;
   const { firstSeq, lastSeq } = after.value;
-  if (compare(lastSeq, range.to) < 0) return replaced;
+  if (compare(lastSeq, range.to) < 0 || streamSince(before.value, after.value) === 'replaced') return replaced;
   const passed = sequencesBefore(compare(firstSeq, next) < 0 ? firstSeq : next, range.from);
   const expired = passed - sequences.filter((seq) => compare(seq, firstSeq) < 0).length;
-  return ok({ ...progress, messages: sequences.length, expired, isReplaced: false });
+  return ok({ ...progress, messages: sequences.length, expired, isReplaced: false, identity: identityOf(after.value) });
 }
 
 async function takeMessages(deps: PipelineDeps, range: RangeArgs, reader: BatchReader, work: StepWork, idle: Probe) {

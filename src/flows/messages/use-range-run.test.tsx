@@ -3,6 +3,8 @@ import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { RangeStep } from '#domain/messages/reading/message-search.ts';
 import type { Count } from '#domain/base/count.ts';
+import { serverMs } from '#domain/base/time.ts';
+import { onlyMessage } from '#domain/cluster/model/identity.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import type { PageLoadError } from './use-paged.ts';
 import { useRangeRun, type RangeTask } from './use-range-run.ts';
@@ -30,8 +32,16 @@ function start() {
   return { result, asked, answer };
 }
 
-const upTo = (next: number, restMs = 0) =>
-  ok({ next, messages: 10, bytes: 0, expired: 0, usedReplicas: false, isReplaced: false, restMs });
+const createdAt = (at: number) => ({ ...onlyMessage(1, serverMs(at)), created: serverMs(at) });
+const upTo = (next: number, restMs = 0, identity = createdAt(1000)) =>
+  ok({ next, messages: 10, bytes: 0, expired: 0, usedReplicas: false, isReplaced: false, restMs, identity });
+
+it('does not go on in another stream of the same name', async () => {
+  const { result, answer } = start();
+  await answer(upTo(11));
+  await answer(upTo(21, 0, createdAt(9000)));
+  expect(result.current).toMatchObject({ state: 'replaced', progress: { next: 11 } });
+});
 
 it('neither skips nor repeats a message after a stop or a failure', async () => {
   const { result, asked, answer } = start();

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { advanced, notStarted, type RangeProgress, type RangeStep } from '#domain/messages/reading/message-search.ts';
 import type { SequenceRange } from '#domain/messages/reading/messages.ts';
 import { compare, type Count } from '#domain/base/count.ts';
+import { streamSince, type StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { Result } from '#lib/result.ts';
 import type { PageLoadError } from './use-paged.ts';
 
@@ -21,6 +22,8 @@ export interface RangeRun<Found> {
   readonly state: 'running' | 'stopped' | 'paused' | 'failed' | 'full' | 'replaced' | 'done';
   readonly progress: RangeProgress;
   readonly found: Found;
+  /** The stream after the last step. */
+  readonly identity?: StreamIdentity;
   readonly failure: PageLoadError | null;
   /** Before the next step. */
   readonly restMs: number;
@@ -79,11 +82,14 @@ function afterStep<Step extends RangeStep, Found>(
   answer: Result<Step, PageLoadError>,
 ): RangeRun<Found> {
   if (!answer.ok) return { ...run, state: 'failed', failure: answer.error };
-  if (answer.value.isReplaced) return { ...run, state: 'replaced' };
+  const { isReplaced, identity } = answer.value;
+  if (isReplaced || (run.identity && streamSince(run.identity, identity) === 'replaced'))
+    return { ...run, state: 'replaced' };
   const progress = advanced(run.progress, answer.value);
   const next = {
     ...run,
     progress,
+    identity,
     restMs: answer.value.restMs,
     found: task.merge(run.found, answer.value),
   };

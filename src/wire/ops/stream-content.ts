@@ -40,6 +40,7 @@ function factsIn(reply: ReplyFields): Omit<StreamFacts, 'asOf'> {
 
 /** What decides how a long range of a stream is read, and how fast. */
 export interface StreamToRead extends Omit<StreamFacts, 'asOf'> {
+  readonly created: ServerMs | null;
   readonly hasLimitsRetention: boolean;
   readonly leader: ServerName | null;
   readonly maxConsumers: Limit;
@@ -54,6 +55,7 @@ export const streamToReadReply = apiFamily<StreamToRead>('STREAM.INFO', (reply) 
   const [, fraction = ''] = /\.\d{3}(\d*)/.exec(optional(reply, 'ts', text, '')) ?? [];
   return {
     ...factsIn(reply),
+    created: optional(reply, 'created', time, null),
     hasLimitsRetention: optional(config, 'retention', text, '') === 'limits',
     leader: optional(optional(reply, 'cluster', fields, {}), 'leader', nameOrNull(serverName), null),
     maxConsumers: optional(config, 'max_consumers', limit, 0),

@@ -1,6 +1,7 @@
 import { add, approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
+import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { SoughtField } from '#domain/messages/bodies/find-field.ts';
 import type { SearchText } from '#domain/messages/bodies/find-text.ts';
 import type { MessageListItem, SequenceRange, StreamFacts } from './messages.ts';
@@ -47,8 +48,10 @@ export interface RangeProgress {
 }
 
 export interface RangeStep extends RangeProgress {
-  /** The stream ends before the range does, so it is no longer the stream that was being read. Nothing was read. */
+  /** It is no longer the stream that was being read. Nothing was read. */
   readonly isReplaced: boolean;
+  /** As the step left it. By this, whoever asks for the steps can tell that the stream was replaced between two. */
+  readonly identity: StreamIdentity;
   /** The next step should wait this long, because the reading has held up the servers' clients. */
   readonly restMs: DurationMs;
 }
