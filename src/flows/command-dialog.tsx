@@ -6,6 +6,7 @@ import { commandMessageKey } from '#widgets/command-text.ts';
 import { OutcomeView, SendingStatus } from './command-run-parts.tsx';
 import { PreviousCopyNotice, usePreviousCopy } from './handovers/previous-copy-notice.tsx';
 import { CommandPlan } from './plan/command-plan.tsx';
+import { commandSection } from './plan/manual-section.ts';
 import { PlanDrawer, targetOf } from './plan/plan-drawer.tsx';
 import { RequestAndCli } from './plan/request-and-cli.tsx';
 import { TargetChoice, type TargetOption } from './target-choice.tsx';
@@ -38,6 +39,7 @@ export function CommandDialog({ initial, name, title, label, targets, onClose }:
   const hasBackupFailed = outcome?.kind === 'aborted' && outcome.reason === 'backupFailed';
   return (
     <PlanDrawer
+      manual={commandSection(command)}
       target={targetOf(command)}
       title={title ?? t(`actions:title.${commandMessageKey(command)}`, { name: literal(name) })}
       onClose={close}

@@ -42,6 +42,7 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
   const row = useStream(stream);
   return (
     <PlanDrawer
+      manual="rebuild"
       target={{ stream }}
       title={t('actions:repair.title', { name: literal(name) })}
       onClose={onClose}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { RunControl } from '#domain/runs/run.ts';
+import type { ManualSection } from '#text/manual.ts';
 import { Button } from '#ui/button.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { GuardedButton, type GuardedButtonProps } from './guard/guarded-button.tsx';
@@ -8,6 +9,7 @@ import { PlanDrawer, type PlanTarget } from './plan/plan-drawer.tsx';
 export interface RunDialogProps {
   readonly title: string;
   readonly target: PlanTarget;
+  readonly manual: ManualSection;
   /** `plan`: nothing has been started. */
   readonly stage: 'plan' | 'running' | 'ended';
   /** The button that starts the plan; `null` while there is none to start. */
@@ -29,6 +31,7 @@ export function RunDialog(props: RunDialogProps) {
     control === 'cancel' && stage === 'running' ? t('leaders:stop') : t(`runs:control.${control}`);
   return (
     <PlanDrawer
+      manual={props.manual}
       target={target}
       title={title}
       holdsText={stage === 'running'}

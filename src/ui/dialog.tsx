@@ -17,6 +17,8 @@ export interface DialogProps {
   readonly place?: 'middle' | 'wide' | 'top' | 'drawer';
   /** Buttons at the lower right, the safe one first. The content adds its own after them with `InFooter`. */
   readonly actions?: ReactNode;
+  /** A link at the lower left, beside the actions. */
+  readonly aside?: ReactNode;
   /** Contains input that would be lost, so a click outside does not close it. */
   readonly holdsText?: boolean;
   /** Hides the close button and shows the title only to screen readers. For palettes. */
@@ -36,7 +38,7 @@ const places = {
  * the focus. Open while mounted.
  */
 export function Dialog(props: DialogProps) {
-  const { title, context, closeLabel, onClose, actions, children } = props;
+  const { title, context, closeLabel, onClose, actions, aside, children } = props;
   const { place = 'middle', holdsText = false, bare = false } = props;
   const [footer, setFooter] = useState<HTMLElement | null>(null);
   const dialog = useRef<HTMLDialogElement>(null);
@@ -126,6 +128,7 @@ export function Dialog(props: DialogProps) {
           <footer className="flex shrink-0 flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3">
             {actions}
             <div ref={setFooter} className="contents" />
+            <span className="order-first mr-auto flex empty:hidden">{aside}</span>
           </footer>
         )}
       </div>

@@ -64,7 +64,7 @@ function ConfigChangeDialog({ stream, title, label, change, onClose }: ConfigCha
     return <CommandDialog initial={initial} name={name} title={title} label={label} targets={[]} onClose={onClose} />;
   }
   return (
-    <PlanDrawer target={{ stream }} title={title} onClose={onClose}>
+    <PlanDrawer manual="settings" target={{ stream }} title={title} onClose={onClose}>
       {answer === null || answer.ok ? (
         <Skeleton label={t('ui:loading')} lines={4} />
       ) : (

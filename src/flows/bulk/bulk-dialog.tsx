@@ -108,6 +108,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
 
   return (
     <RunDialog
+      manual="manyStreams"
       {...dialog}
       target={targetOfStreams(streams)}
       title={t(`bulk:title.${action.kind}`, detailOf(action))}

@@ -67,6 +67,7 @@ export function KeepDialog({ stream, onClose }: { readonly stream: StreamKey; re
   };
   return (
     <PlanDrawer
+      manual="failed"
       target={{ stream }}
       title={t('failures:keep.title', names)}
       onClose={onClose}

@@ -84,6 +84,7 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
 
   return (
     <RunDialog
+      manual="failed"
       title={t(isReplay ? 'failures:replayTitle' : 'failures:sendTitle')}
       target={
         of.kind === 'replay' ? { stream: of.stream } : account === undefined || another !== undefined ? {} : { account }

@@ -9,6 +9,7 @@ import { Button } from '#ui/button.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { handoverSection } from '#flows/plan/manual-section.ts';
 import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 import { PlanDialog } from './plan-dialog.tsx';
 import { ProgressDialog } from './progress-dialog.tsx';
@@ -42,7 +43,13 @@ export function HandoverDialog({ task, onClose }: HandoverDialogProps) {
     return <PlanDialog title={title} kind={task.kind} stream={stream} onStarted={follow} onClose={onClose} />;
   const close = <Button onClick={onClose}>{t('actions:close')}</Button>;
   return (
-    <PlanDrawer target={{ stream: task.stream }} title={title} onClose={onClose} actions={close}>
+    <PlanDrawer
+      manual={handoverSection(task)}
+      target={{ stream: task.stream }}
+      title={title}
+      onClose={onClose}
+      actions={close}
+    >
       {!isServed ? (
         <Notice tone="warn" title={t('handovers:needsService.title')}>
           {t('handovers:needsService.body')}

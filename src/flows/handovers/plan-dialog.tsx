@@ -12,6 +12,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { useThrottled } from '#ui/use-throttled.ts';
 import { namesOfLeg } from '#widgets/handovers/handover-text.ts';
 import { MissingAccess } from '#flows/access/missing-access.tsx';
+import { handoverSection } from '#flows/plan/manual-section.ts';
 import { PlanRefusal } from '#flows/plan/plan-answer.tsx';
 import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 import { RunDialog, type RunDialogProps } from '#flows/run-dialog.tsx';
@@ -84,6 +85,7 @@ export function PlanDialog({ title, kind, stream, onStarted, onClose }: PlanDial
     : null;
   return (
     <RunDialog
+      manual={handoverSection(choices)}
       title={title}
       target={{ stream: stream.key }}
       stage="plan"

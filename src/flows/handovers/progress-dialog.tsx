@@ -19,6 +19,7 @@ import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { describeWhereabouts, namesOfLeg } from '#widgets/handovers/handover-text.ts';
 import { CommandButton } from '#flows/command-button.tsx';
+import { handoverSection } from '#flows/plan/manual-section.ts';
 import { PlanDrawer } from '#flows/plan/plan-drawer.tsx';
 import { describeTrouble } from './trouble-text.ts';
 
@@ -87,7 +88,13 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
     </>
   );
   return (
-    <PlanDrawer target={{ stream: handover.stream }} title={title} onClose={onClose} actions={actions}>
+    <PlanDrawer
+      manual={handoverSection(handover)}
+      target={{ stream: handover.stream }}
+      title={title}
+      onClose={onClose}
+      actions={actions}
+    >
       <div className="flex flex-col gap-4 wrap-anywhere" data-testid="handover" data-state={state}>
         {isStale && <Notice tone="unknown" title={t('handovers:stale')} announce />}
         <div role="status">

@@ -43,6 +43,7 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
 
   return (
     <RunDialog
+      manual="runs"
       {...dialog}
       title={t(away === null ? 'leaders:balanceTitle' : 'leaders:awayTitle', { server: literal(away ?? '') })}
       target={away === null ? {} : { server: away }}

@@ -7,9 +7,11 @@ import { useCluster, useServers } from '#state/cluster/use-rows.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { literal } from '#text/literal.ts';
 import { joinFacts } from '#text/locale.ts';
+import type { ManualSection } from '#text/manual.ts';
 import { Dialog, type DialogProps } from '#ui/dialog.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { ClusterLabel } from '#widgets/cluster-label.tsx';
+import { ManualLink } from '#widgets/manual-link.tsx';
 
 /** Where a plan acts. Empty for the whole cluster. */
 export interface PlanTarget {
@@ -67,8 +69,21 @@ function Place({
   );
 }
 
+interface PlanDrawerProps extends Omit<DialogProps, 'closeLabel'> {
+  readonly target: PlanTarget;
+  readonly manual: ManualSection;
+}
+
 /** The dialog of every plan. */
-export function PlanDrawer({ target, ...dialog }: Omit<DialogProps, 'closeLabel'> & { readonly target: PlanTarget }) {
+export function PlanDrawer({ target, manual, ...dialog }: PlanDrawerProps) {
   const { t } = useTranslation();
-  return <Dialog place="drawer" closeLabel={t('actions:close')} context={<PlanPlace target={target} />} {...dialog} />;
+  return (
+    <Dialog
+      place="drawer"
+      closeLabel={t('actions:close')}
+      context={<PlanPlace target={target} />}
+      aside={<ManualLink section={manual} />}
+      {...dialog}
+    />
+  );
 }

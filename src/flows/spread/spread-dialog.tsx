@@ -50,6 +50,7 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
 
   return (
     <RunDialog
+      manual="newServer"
       title={t('spread:title')}
       stage={phase === undefined ? 'plan' : phase === 'active' ? 'running' : 'ended'}
       target={{}}

@@ -121,7 +121,7 @@ export default {
     badName:
       'A stream’s name cannot be empty, be longer than 255 bytes, or contain spaces, dots, wildcards or slashes.',
     notCopied:
-      'A copy would not behave the same with these settings: {{names}}. Stop the stream’s applications, back it up, and restore it with the new settings.',
+      'A copy would not behave the same with these settings: {{names}}. Move its applications to a new stream instead.',
     notByMirror:
       'These servers can convert a stream only through a mirror, which would not behave the same ({{names}}). Upgrade them to nats-server 2.15.',
     idsTooYoung:
@@ -142,7 +142,7 @@ export default {
       'This stream is a mirror, whose position a copy would lose. Create another mirror of the same origin instead.',
     isCopied:
       'These mirrors or sources read {{from}}, and could skip or repeat messages once it is replaced: {{names}}. They must stop reading it first.',
-    sealed: 'A sealed stream cannot be changed. Back it up, and restore it with other settings.',
+    sealed: 'A sealed stream cannot be changed. Create a new stream with this one as its source.',
     isClosed: 'This stream is closed to publishers. Give it its subjects back first.',
     unsettled: 'A replica of this stream is missing or behind. Wait until all are in sync.',
     damaged: 'The replicas on {{names}} lack messages. Repair the stream first.',
