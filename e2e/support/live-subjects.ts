@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 export async function openFromPalette(page: Page, query: string, entry: string) {
   await page.keyboard.press('Control+k');
   await page.keyboard.type(query);
-  await page.getByRole('dialog').getByRole('option', { name: entry }).click();
+  await page.getByRole('dialog').getByRole('option', { name: entry }).first().click();
 }
 
 export async function startWatching(page: Page) {

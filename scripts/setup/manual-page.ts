@@ -23,15 +23,17 @@ export interface ManualPage {
 export const hrefFrom = (page: string, file: string) =>
   posix.relative(`/manual/${posix.dirname(page)}`, posix.join('/manual', file));
 
-/** Renders a page with the anchors that GitHub gives it. A link to what only a clone has becomes plain text. */
+/** Renders a page with the anchors that GitHub gives it. A link to what only a clone has becomes its path there. */
 export function renderPage(source: string, shipped: ReadonlySet<string>): ManualPage {
   const path = builtPath(source);
   const slugger = new Slugger();
   const links: string[] = [];
+  const codes = new Set<string>();
   const sections: { id: string; heading: string; html: string; text: string }[] = [];
+  const targetOf = (href: string) => posix.join(posix.dirname(source), href).split('#');
   const resolve = (href: string) => {
     if (/^(https:|#)/.test(href)) return href;
-    const [file = '', anchor] = posix.join(posix.dirname(source), href).split('#');
+    const [file = '', anchor] = targetOf(href);
     if (!shipped.has(file)) return null;
     links.push(builtPath(file));
     return hrefFrom(path, builtPath(file)) + (anchor === undefined ? '' : `#${anchor}`);
@@ -46,7 +48,8 @@ export function renderPage(source: string, shipped: ReadonlySet<string>): Manual
       },
       link(token) {
         const href = resolve(token.href);
-        return href === null ? this.parser.parseInline(token.tokens) : plain.link.call(this, { ...token, href });
+        if (href !== null) return plain.link.call(this, { ...token, href });
+        return `${this.parser.parseInline(token.tokens)} (<code>${targetOf(token.href)[0] ?? ''}</code> in a clone)`;
       },
       image(token) {
         return plain.image.call(this, { ...token, href: resolve(token.href) ?? '' });
@@ -58,12 +61,12 @@ export function renderPage(source: string, shipped: ReadonlySet<string>): Manual
       table(token) {
         return `<div class="table" tabindex="0">${plain.table.call(this, token)}</div>\n`;
       },
-      // A row that begins with codes, as those of findings do, can be linked to by each of them.
+      // A row that begins with a code, as those of findings do, can be linked to by it.
       tablerow({ text }) {
-        const [first = ''] = text.split('</td>');
-        const codes = first.startsWith('<td') ? first : '';
-        const anchored = codes.replaceAll(/<code>(\w+)</g, (_, code: string) => `<code id="${code}">${code}<`);
-        return `<tr>\n${anchored}${text.slice(codes.length)}</tr>\n`;
+        const code = /^<td><code>(\w+)<\/code><\/td>/.exec(text)?.[1];
+        const isNew = code !== undefined && !codes.has(code);
+        if (isNew) codes.add(code);
+        return `<tr>\n${isNew ? text.replace('<code>', `<code id="${code}">`) : text}</tr>\n`;
       },
     },
   });

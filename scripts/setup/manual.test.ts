@@ -36,6 +36,12 @@ test('every link and picture in the manual is shipped with it', () => {
   expect(targets.filter((target) => !exists(target))).toEqual([]);
 });
 
+test('only what a page links to is shipped', () => {
+  const html = [...pages.values()].join('');
+  const others = [...files.keys()].filter((path) => !pages.has(path) && path !== manualIndex.file);
+  expect(others.filter((path) => !html.includes(`${posix.basename(path)}"`))).toEqual([]);
+});
+
 test('a page is marked in its own contents', () => {
   const unlisted = [...pages].filter(([, page]) => !page.includes('aria-current')).map(([path]) => path);
   expect(unlisted).toEqual(['index.html', 'security.html']);

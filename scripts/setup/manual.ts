@@ -45,7 +45,8 @@ export function manualFiles(styles: string): Map<string, string | Uint8Array> {
   return new Map<string, string | Uint8Array>([
     ...pages.map((page) => [page.path, documentOf(page, pages, styles)] as const),
     ...[...sources]
-      .filter((source) => !isPage(source))
+      // Whatever else lies in those folders, such as credentials that an example has made, is not for everybody.
+      .filter((source) => !isPage(source) && pages.some(({ links }) => links.includes(builtPath(source))))
       .map((source) => [builtPath(source), readFileSync(`${root}/${source}`)] as const),
     [manualIndex.file, JSON.stringify(index)],
   ]);

@@ -10,7 +10,7 @@ export interface PaletteIndex {
   readonly subject?: PaletteEntry | null;
   /** What can be done with that subject. They follow it, and have room too. */
   readonly tools?: readonly PaletteEntry[];
-  /** Sections of the manual. They end the list, unless the query names something in the console. */
+  /** Sections of the manual. They end the list, unless a name begins with the query. */
   readonly manual?: readonly PaletteEntry[];
 }
 
@@ -29,7 +29,7 @@ export function searchPalette(
 ): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
   const words = wordsOf(query);
   const named = ranked(entries, words);
-  const last = [...(subject ? [subject] : []), ...tools, ...(named.length > 0 ? [] : manual)];
+  const last = [...(subject ? [subject] : []), ...tools, ...(named.some(({ rank }) => rank < 2) ? [] : manual)];
   const room = maxResults - last.length;
   const offered = actions
     .flatMap((action) => {

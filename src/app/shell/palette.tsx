@@ -45,7 +45,8 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const onKeys = (event: KeyboardEvent) => {
     // Enter also ends the composition of a Chinese word.
     if (event.nativeEvent.isComposing) return;
-    if (event.key === 'Enter') go(shown[active]);
+    // The manual must not take the place of a consumer that is about to be listed.
+    if (event.key === 'Enter') go(index.isReading && at === 0 && shown[0]?.isManual ? undefined : shown[active]);
     else if (event.key === 'ArrowDown') setAt(active + 1 >= shown.length ? 0 : active + 1);
     else if (event.key === 'ArrowUp') setAt(active <= 0 ? shown.length - 1 : active - 1);
     else return;

@@ -4,6 +4,7 @@ import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { withRealSettings } from '#domain/config/stream/temporary.ts';
 import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
 import { literal } from '#text/literal.ts';
+import { Button } from '#ui/button.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { nameInWidth } from '#widgets/text-width.ts';
@@ -64,7 +65,13 @@ function ConfigChangeDialog({ stream, title, label, change, onClose }: ConfigCha
     return <CommandDialog initial={initial} name={name} title={title} label={label} targets={[]} onClose={onClose} />;
   }
   return (
-    <PlanDrawer manual="settings" target={{ stream }} title={title} onClose={onClose}>
+    <PlanDrawer
+      manual="settings"
+      target={{ stream }}
+      title={title}
+      onClose={onClose}
+      actions={<Button onClick={onClose}>{t('actions:close')}</Button>}
+    >
       {answer === null || answer.ok ? (
         <Skeleton label={t('ui:loading')} lines={4} />
       ) : (

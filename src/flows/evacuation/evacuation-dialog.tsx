@@ -58,7 +58,7 @@ export function EvacuationDialog({ server, domain, verdict, onClose }: Evacuatio
   };
   return (
     <PlanDrawer
-      manual="replace"
+      manual="maintenance"
       target={{ server }}
       place="wide"
       title={t('evacuate:title', { server: literal(server) })}

@@ -3,7 +3,9 @@ import type { Handover } from '#domain/handovers/handover.ts';
 import type { ManualSection } from '#text/manual.ts';
 
 const ofCommands: Readonly<Partial<Record<Command['kind'], ManualSection>>> = {
-  streamPeerRemove: 'moves',
+  clientNudge: 'clients',
+  clientClose: 'clients',
+  streamPeerRemove: 'positions',
   streamMove: 'moves',
   streamCancelMove: 'moves',
   streamScale: 'moves',
@@ -17,7 +19,7 @@ const ofCommands: Readonly<Partial<Record<Command['kind'], ManualSection>>> = {
   streamRestore: 'restore',
   metaRescue: 'rescue',
   serverRemove: 'replace',
-  serverEvacuate: 'replace',
+  serverEvacuate: 'maintenance',
 };
 
 export const commandSection = ({ kind }: Command): ManualSection => ofCommands[kind] ?? 'plans';
