@@ -163,3 +163,13 @@ it('a spread shows the move under way beside one that it has passed over', async
   const shown = () => screen.getAllByTestId('spread-step').map(({ dataset }) => dataset['state']);
   await until(() => expect(shown()).toEqual(['stopped', 'running']));
 });
+
+it('says that a stream which is only in the memory of the server loses its messages', async () => {
+  const cluster = threeServers();
+  addStream(cluster, 'APP', 'CACHE', ['n3'], { config: { storage: 'memory' } });
+  addStream(cluster, 'APP', 'FILES', ['n3']);
+  await openConsole(code, cluster, maintenance);
+  await until(() => expect(verdict().textContent).toContain('All messages of CACHE will be lost'));
+  const losing = screen.getAllByTestId('stopping-asset').filter((row) => row.textContent.includes('loses its'));
+  expect(losing.map((row) => row.dataset['name'])).toEqual(['CACHE']);
+});

@@ -1,6 +1,11 @@
 import { useMemo, useState } from 'react';
 import { isStandalone } from '#domain/actions/maintenance/blockers.ts';
-import { assetsOf, secondFailures, type NamedImpact } from '#domain/actions/maintenance/stop-impact.ts';
+import {
+  assetsOf,
+  isEmptiedByStop,
+  secondFailures,
+  type NamedImpact,
+} from '#domain/actions/maintenance/stop-impact.ts';
 import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -49,6 +54,8 @@ export function StoppingAssets({ state, server, impact: named }: StoppingAssetsP
   const stopStatus = (stream: StreamModel) =>
     state.decision?.damaged.some((one) => one.key === stream.key) ? (
       <Status mark="warn" word={t('maintenance:impact.fewIntact', name)} />
+    ) : isEmptiedByStop(stream) ? (
+      <Status mark="crit" word={t('maintenance:impact.emptied')} />
     ) : (
       unavailable
     );

@@ -1,4 +1,5 @@
 import type { StopDecision } from '#domain/actions/maintenance/stop-decision.ts';
+import { isEmptiedByStop } from '#domain/actions/maintenance/stop-impact.ts';
 import { describeBlocker, describeDamage } from '#text/blocker-text.ts';
 import { formatDuration } from '#text/format.ts';
 import { literal } from '#text/literal.ts';
@@ -33,7 +34,10 @@ export function verdictOf(t: Translate, state: MaintenanceState, context: StepCo
   const sentences = describeChecklistStep(t, step, context);
   const plain = (kind: VerdictKind) => ({ kind, tone: stepTone[step.state], sentences });
   if (step.state === 'unknown') return plain('unknown');
-  const stops = impact === null || state.decision === null ? [] : describeStopImpact(t, state.decision);
+  const stops =
+    impact === null || state.decision === null
+      ? []
+      : [...describeLoss(t, state), ...describeStopImpact(t, state.decision)];
   const noAccess = describeMissingAccess(t, state);
   switch (step.id) {
     case 'ready':
@@ -70,6 +74,12 @@ export function verdictOf(t: Translate, state: MaintenanceState, context: StepCo
     case 'balance':
       return plain('balance');
   }
+}
+
+function describeLoss(t: Translate, { decision, cluster }: MaintenanceState): readonly string[] {
+  const stopping = new Set(decision?.stops.streams.map(({ key }) => key));
+  const names = cluster.streams.filter((one) => stopping.has(one.key) && isEmptiedByStop(one)).map(({ name }) => name);
+  return names.length === 0 ? [] : [t('maintenance:impact.lost', { names: nameList(t, names, maxNamesShown) })];
 }
 
 function describeMissingAccess(t: Translate, { inaccessible, cluster }: MaintenanceState): readonly string[] {

@@ -3,7 +3,7 @@ import { planLeadersOff, stepsOfPlan } from '#domain/actions/leaders/leaders.ts'
 import { isPictureCurrent } from '#domain/actions/maintenance/current-picture.ts';
 import { recoveryBlockers } from '#domain/actions/maintenance/recovery.ts';
 import { blockersFor, type StopDecision } from '#domain/actions/maintenance/stop-decision.ts';
-import type { NamedImpact } from '#domain/actions/maintenance/stop-impact.ts';
+import { isEmptiedByStop, type NamedImpact } from '#domain/actions/maintenance/stop-impact.ts';
 import { evacuationClusterOf, type EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
 import type { SequenceStep } from '#domain/actions/steps/run-steps.ts';
 import { serverName, streamPlace, type StreamKey } from '#domain/base/ids.ts';
@@ -110,10 +110,7 @@ export function describeStop(
   const listed = (label: string, names: readonly string[]) =>
     names.length === 0 ? [] : [`${label}: ${nameList(t, names, maxNamesShown)}.`];
   const damagedKeys = new Set(scene.decision.damaged.map(({ key }) => key));
-  const inMemory = streams.filter(({ key }) => {
-    const stream = scene.view.model.streams.get(key);
-    return stream?.config?.storage === 'memory' && stream.replicas.length === 1;
-  });
+  const inMemory = streams.filter(({ key }) => isEmptiedByStop(scene.view.model.streams.get(key)));
   return [
     ...listed(
       `Streams that stop with ${server}`,

@@ -87,3 +87,8 @@ export function secondFailures(cluster: FailureImpactCluster, { name, domain }: 
     })
     .sort((a, b) => b.streams - a.streams || (a.server < b.server ? -1 : 1));
 }
+
+/** Its only replica is in memory, so it is empty after its server has stopped. */
+export function isEmptiedByStop(stream: StreamModel | undefined): boolean {
+  return stream?.config?.storage === 'memory' && stream.replicas.length === 1;
+}

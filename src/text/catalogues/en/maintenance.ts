@@ -94,6 +94,8 @@ export default {
     accept_one: 'Accept and move {{count}} leader',
     accept_other: 'Accept and move {{count}} leaders',
     unavailable: 'unavailable while {{server}} is down',
+    emptied: 'in memory: loses its messages',
+    lost: 'All messages of {{names}} will be lost, because they are only in this server’s memory.',
     moved: 'moved to {{servers}}',
     move: 'Move first…',
     moveWithStream: 'Move with its stream…',

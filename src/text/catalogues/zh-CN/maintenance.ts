@@ -83,6 +83,8 @@ export default {
     accept_zero: '接受并继续',
     accept_other: '接受并迁移 {{count}} 个领导者',
     unavailable: '{{server}} 停止期间不可用',
+    emptied: '仅在内存中：消息将丢失',
+    lost: '{{names}} 的所有消息都将丢失，因为它们只存在于此服务器的内存中。',
     moved: '已迁移到 {{servers}}',
     move: '先迁移…',
     moveWithStream: '随其流迁移…',
