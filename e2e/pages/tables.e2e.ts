@@ -43,6 +43,28 @@ test(
   },
 );
 
+test('a column is not cut beside an empty one', async ({ page, start }) => {
+  const { server, ...world } = await start(demoCluster());
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openHealthy(page, world, 'failed');
+  await expect(page.getByTestId('failed-count')).toBeVisible();
+  const reason = 'no such customer';
+  server.publish({
+    subject: 'ORDERS.$JS.EVENT.ADVISORY.CONSUMER.MSG_TERMINATED.ORDERS.billing',
+    json: {
+      type: 'io.nats.jetstream.advisory.v1.terminated',
+      id: '1',
+      stream: 'ORDERS',
+      consumer: 'billing',
+      stream_seq: 1,
+      reason,
+    },
+  });
+  const cell = page.getByRole('gridcell', { name: reason });
+  await expect(cell).toBeVisible();
+  await expect.poll(() => cell.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});
+
 test('an export has all filtered rows in their order, not only those on screen', async ({ page, start }) => {
   const cluster = generateCluster({ servers: 5, streams: 600, accounts: ['APP', 'SHOP'], imports: ['APP', 'SHOP'] });
   await openHealthy(page, await start(cluster), 'streams?filter=SHOP&sort=-stream');

@@ -3,12 +3,15 @@ import { clsx } from 'clsx';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { SiblingsContext, useSiblingsWith } from '#ui/names/name-scope.tsx';
 import { useWidth } from '#ui/use-width.ts';
+import { TemplateContext } from './cell-line.tsx';
 import type { Column, RowData, RowTone, Sort } from './column.ts';
 import { HeaderRow } from './header-row.tsx';
 import { BodyRow } from './body-row.tsx';
+import { templateOf } from './layout.ts';
 import { RowCheckbox } from './row-checkbox.tsx';
 import { TableTools } from './table-tools.tsx';
 import { TotalsRow } from './totals-row.tsx';
+import { useContentWidths } from './use-content-widths.ts';
 import { useGradualRows } from './use-gradual-rows.ts';
 import { useLayout } from './use-layout.ts';
 import { useListEntry } from './use-list-entry.ts';
@@ -89,6 +92,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   // A long table shows its previous result for a moment. That nothing matched then says nothing about now.
   const isSettled = current?.filter === filter && current.rows.length === rows.length;
   const layout = useLayout(name, columns, rows, width, current?.nameWidths);
+  const template = templateOf(layout, width, useContentWidths(scroller));
   const names = useMemo(() => [...layout.line1, ...layout.line2].flatMap((column) => column.names ?? []), [layout]);
   const siblings = useSiblingsWith(rows, names);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
@@ -171,36 +175,42 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           className,
         )}
       >
-        <HeaderRow
-          table={name}
-          layout={layout}
-          sort={sort}
-          onSort={onSort}
-          before={props.choice && <RowCheckbox of="all" state={ticks.coverage} onToggle={ticks.toggleAll} />}
-        />
-        <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize(), minWidth: layout.minWidth }}>
-          {visible.map(({ item, row, key }) => {
-            if (!admitted.has(key)) return null;
-            return (
-              <BodyRow
-                key={key}
-                row={row}
-                rowId={key}
-                index={item.index}
-                top={item.start}
-                layout={layout}
-                href={rowHref?.(row)}
-                tone={rowTone?.(row) ?? 'normal'}
-                data={rowData}
-                tabbable={item.index === active}
-                onActive={setActiveKey}
-                isTicked={props.choice?.keys.has(key)}
-                onToggle={ticks.toggle}
-              />
-            );
-          })}
-        </div>
-        {hasTotals && <TotalsRow rows={shown} layout={layout} />}
+        <TemplateContext value={template}>
+          <HeaderRow
+            table={name}
+            layout={layout}
+            sort={sort}
+            onSort={onSort}
+            before={props.choice && <RowCheckbox of="all" state={ticks.coverage} onToggle={ticks.toggleAll} />}
+          />
+          <div
+            role="rowgroup"
+            className="relative"
+            style={{ height: virtual.getTotalSize(), minWidth: layout.minWidth }}
+          >
+            {visible.map(({ item, row, key }) => {
+              if (!admitted.has(key)) return null;
+              return (
+                <BodyRow
+                  key={key}
+                  row={row}
+                  rowId={key}
+                  index={item.index}
+                  top={item.start}
+                  layout={layout}
+                  href={rowHref?.(row)}
+                  tone={rowTone?.(row) ?? 'normal'}
+                  data={rowData}
+                  tabbable={item.index === active}
+                  onActive={setActiveKey}
+                  isTicked={props.choice?.keys.has(key)}
+                  onToggle={ticks.toggle}
+                />
+              );
+            })}
+          </div>
+          {hasTotals && <TotalsRow rows={shown} layout={layout} />}
+        </TemplateContext>
         {current?.shown.length === 0 && isSettled && (
           <div role="row">
             <div role="gridcell">{props.empty}</div>

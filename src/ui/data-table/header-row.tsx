@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { CellLine } from './cell-line.tsx';
 import { nextSort, type Column, type Sort } from './column.ts';
 import { allowedWidth, saveResizedWidths, useResizedWidths } from './column-widths.ts';
 import type { Layout } from './layout.ts';
@@ -48,13 +49,13 @@ export function HeaderRow<Row>({ table, layout, before, sort, onSort }: HeaderRo
 
   return (
     <div role="rowgroup" className="sticky top-0 z-10" style={{ minWidth: layout.minWidth }}>
-      <div
+      <CellLine
         ref={row}
         role="row"
         aria-rowindex={1}
         onKeyDown={onKeyDown}
         className="group grid items-stretch border-b border-line bg-ground"
-        style={{ gridTemplateColumns: layout.template, height: layout.headHeight }}
+        style={{ height: layout.headHeight }}
       >
         {layout.line1.map((column, at) => (
           <HeaderCell
@@ -68,7 +69,7 @@ export function HeaderRow<Row>({ table, layout, before, sort, onSort }: HeaderRo
             onFocus={() => setFocused(column.id)}
           />
         ))}
-      </div>
+      </CellLine>
     </div>
   );
 }
@@ -92,7 +93,12 @@ function HeaderCell<Row>({ column, before, after, isStop, onFocus, sort, onSort 
   );
   const focusable = { 'data-header': '', tabIndex: isStop ? 0 : -1, onFocus };
   return (
-    <div role="columnheader" aria-sort={sortable ? (direction ?? 'none') : undefined} className="relative flex min-w-0">
+    <div
+      role="columnheader"
+      data-heads={column.id}
+      aria-sort={sortable ? (direction ?? 'none') : undefined}
+      className="relative flex min-w-0"
+    >
       {before && <span className="-mr-3 flex items-center pl-3">{before}</span>}
       {sortable ? (
         <button

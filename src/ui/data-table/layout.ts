@@ -1,6 +1,7 @@
 import type { Column } from './column.ts';
 import { chosenColumns, type ColumnChoice } from './column-choice.ts';
 import { noWidths, type ColumnWidths } from './column-widths.ts';
+import { shareWidth } from './share-width.ts';
 
 /** The column layout at one width. */
 export interface Layout<Row> {
@@ -9,7 +10,8 @@ export interface Layout<Row> {
   readonly line2: readonly Column<Row>[];
   /** The columns that this width shows unless the user chooses otherwise. */
   readonly defaults: readonly Column<Row>[];
-  readonly template: string;
+  /** Those of the first line. */
+  readonly tracks: readonly Track[];
   /** Not on a phone, where widths that were set in a wider window would not fit. */
   readonly isResizable: boolean;
   /** In px. A narrower table scrolls sideways. */
@@ -59,7 +61,7 @@ export function arrange<Row>(
     line1,
     line2,
     defaults,
-    template: tracks.map((track) => track.width).join(' '),
+    tracks,
     isResizable: !isNarrow,
     minWidth: minimumWidth(tracks),
     rowHeight: line2.length > 0 ? 56 : isNarrow ? 40 : 32,
@@ -86,21 +88,43 @@ function defaultColumns<Row>(
   return kept;
 }
 
-type Track = Pick<Column<never>, 'id' | 'width'>;
+interface Track extends Pick<Column<never>, 'id' | 'width'> {
+  /** The user has set its width. */
+  readonly isSet?: boolean;
+}
+
+const rem = (px: number) => `${Math.floor(px) / pxPerRem}rem`;
+
+const withMinimum = ({ width }: Track, px: number) => width.replace(/(?<=^(?:minmax\()?)[\d.]+rem/u, rem(px));
+
+/** The grid template of the first line. A column that is cut gets the room that others do not need for their `contents`. */
+export function templateOf<Row>(
+  { line1, tracks, minWidth }: Layout<Row>,
+  width: number,
+  contents: ColumnWidths,
+): string {
+  const claims = tracks.map((track, at) => {
+    const usual = minimumWidth([track]);
+    const needed = track.isSet ? usual : (contents.get(track.id) ?? usual);
+    // A drawing has no width of its own.
+    return { usual, needed: line1[at]?.value === null ? Math.max(needed, usual) : needed };
+  });
+  const widths = shareWidth(claims, Math.max(width, minWidth));
+  return tracks.map((track, at) => withMinimum(track, widths[at] ?? 0)).join(' ');
+}
 
 /** Names get the room that the minimum widths leave. What is then left is shared out by the tracks' fractions. */
 function tracksOf(columns: readonly Track[], width: number, wanted: ColumnWidths, resized: ColumnWidths): Track[] {
-  const rem = (px: number) => `${Math.floor(px) / pxPerRem}rem`;
-  const tracks = columns.map((column) => {
-    const set = resized.get(column.id);
-    return set === undefined ? column : { id: column.id, width: rem(set) };
+  const tracks = columns.map(({ id, width: usual }): Track => {
+    const set = resized.get(id);
+    return set === undefined ? { id, width: usual } : { id, width: rem(set), isSet: true };
   });
   const spare = Math.min(width - minimumWidth(tracks), nameShare * width);
   if (spare <= 0) return tracks;
   const granted = Math.min(1, spare / shortfall(tracks, wanted));
   return tracks.map((track) => {
     const least = minimumWidth([track]) + granted * shortfall([track], wanted);
-    return { id: track.id, width: track.width.replace(/(?<=^minmax\()[\d.]+rem/u, rem(least)) };
+    return { ...track, width: withMinimum(track, least) };
   });
 }
 

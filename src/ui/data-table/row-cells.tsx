@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
+import { CellLine } from './cell-line.tsx';
 import type { Column } from './column.ts';
 import type { Layout } from './layout.ts';
 
@@ -13,7 +14,7 @@ interface RowCellsProps<Row> {
 export function RowCells<Row>({ layout, content }: RowCellsProps<Row>) {
   return (
     <>
-      <div role="presentation" className="grid items-center" style={{ gridTemplateColumns: layout.template }}>
+      <CellLine role="presentation" className="grid items-center">
         {layout.line1.map((column) => (
           <div
             role="gridcell"
@@ -24,7 +25,7 @@ export function RowCells<Row>({ layout, content }: RowCellsProps<Row>) {
             {content(column)}
           </div>
         ))}
-      </div>
+      </CellLine>
       {layout.line2.length > 0 && (
         <div role="presentation" className="type-small flex gap-3 overflow-hidden px-3 whitespace-nowrap text-text-2">
           {layout.line2.map((column) => (
