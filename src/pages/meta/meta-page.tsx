@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import type { ServerName } from '#domain/base/ids.ts';
 import { selectionOf, selectionText } from '#domain/cluster/failure-impact/selection.ts';
 import type { MetaGroup } from '#domain/cluster/model/cluster-model.ts';
@@ -43,12 +43,16 @@ export function MetaPage() {
   const [{ servers: text }, set] = usePageSearch(search);
   const chosen = useMemo(() => selectionOf(text), [text]);
   const choose = (servers: readonly ServerName[]) => set({ servers: selectionText(servers) });
+  const { MetaActions } = useFlows();
+  const actionsOf = (meta: MetaGroup) => MetaActions && <MetaActions meta={meta} />;
+  // With several groups, each has its own actions.
+  const only = cluster?.metas.length === 1 ? cluster.metas[0] : undefined;
   return (
-    <Page title={t('meta:title')} lead={t('meta:lead')}>
+    <Page title={t('meta:title')} lead={t('meta:lead')} actions={only && actionsOf(only)}>
       {cluster === null && <Skeleton label={t('model:loading')} lines={8} />}
       {cluster?.metas.length === 0 && <NoMeta alone={cluster.summary.alone} />}
       {cluster?.metas.map((meta) => (
-        <Group key={meta.domain} meta={meta} chosen={chosen} onChoose={choose} />
+        <Group key={meta.domain} meta={meta} actions={!only && actionsOf(meta)} chosen={chosen} onChoose={choose} />
       ))}
     </Page>
   );
@@ -56,15 +60,15 @@ export function MetaPage() {
 
 interface GroupProps {
   readonly meta: MetaGroup;
+  readonly actions: ReactNode;
   readonly chosen: readonly ServerName[];
   readonly onChoose: (servers: readonly ServerName[]) => void;
 }
 
-function Group({ meta, chosen, onChoose }: GroupProps) {
+function Group({ meta, actions, chosen, onChoose }: GroupProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const cluster = useCluster();
-  const { MetaActions } = useFlows();
   const servers = useServers();
   const lines = useLeaderships();
   const spans = lines.rows.find(({ domain }) => domain === meta.domain)?.spans ?? noSpans;
@@ -82,6 +86,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
               <PartialChip cluster={cluster} of={['summary', 'placement']} />
             </span>
             <MetaLeader meta={meta} isDrawn />
+            {actions}
           </>
         }
         padding="none"
@@ -111,7 +116,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
             </div>
           </div>
         </Panel>
-        <Panel title={t('meta:facts')} right={MetaActions === undefined ? undefined : <MetaActions meta={meta} />}>
+        <Panel title={t('meta:facts')}>
           <MetaFacts meta={meta} servers={servers.rows} />
         </Panel>
       </div>

@@ -12,7 +12,7 @@ import { ZoneLabel } from './zone-label.tsx';
 
 /** The minimum and the comfortable width of the text below a circle, in px. */
 const narrow = 94;
-const roomy = 150;
+const roomy = 190;
 /** More would be crowded at any width. */
 const maxFanPeers = 10;
 
@@ -23,7 +23,7 @@ export function fanCapacity(width: number): number {
 
 interface MetaFanProps {
   readonly clusters: readonly MetaCluster[];
-  readonly leader: MetaPeer | null;
+  readonly isLed: boolean;
   readonly use: MetaDiagramContext;
 }
 
@@ -37,25 +37,25 @@ interface ZoneSlot {
 function zoneSlots(zones: readonly MetaZone[]): readonly ZoneSlot[] {
   return zones.reduce<readonly ZoneSlot[]>((stands, zone) => {
     const from = stands.at(-1)?.to ?? 1;
-    return [...stands, { zone, from, to: from + columnPeers(zone).length }];
+    return [...stands, { zone, from, to: from + zone.peers.length }];
   }, []);
 }
 
-/** Draws the followers side by side in their zones, each with a line from the leader that shows its contact. */
-export function MetaFan({ clusters, leader, use }: MetaFanProps) {
-  const columns: readonly (MetaPeer | null)[] = clusters.flatMap(({ zones }) => zones.flatMap(columnPeers));
+/** Draws the peers side by side in their zones. Each hangs on the leader's line by one that shows its contact. */
+export function MetaFan({ clusters, isLed, use }: MetaFanProps) {
+  const columns = clusters.flatMap(({ zones }) => zones.flatMap(({ peers }) => peers));
   const style = { gridTemplateColumns: `repeat(${String(columns.length)}, minmax(0, 1fr))` };
   const stands = zoneSlots(clusters.flatMap(({ zones }) => zones));
   return (
     <div className="mx-auto w-full" style={{ maxWidth: columns.length * roomy }}>
-      {leader !== null && <Spokes columns={columns} />}
+      {isLed && <Lines peers={columns} />}
       <div className="grid" style={style}>
         {clusters.map(({ name, zones, servers }) => {
           const own = stands.filter(({ zone }) => zones.includes(zone));
           return (
             <Fragment key={name}>
               {own.map((stand) => (
-                <FanZone key={stand.zone.tag} stand={stand} leader={leader} placed={name !== null} use={use} />
+                <FanZone key={stand.zone.tag} stand={stand} placed={name !== null} use={use} />
               ))}
               {clusters.length > 1 && name !== null && (
                 <Bracket row={3} from={own[0]?.from ?? 1} to={own.at(-1)?.to ?? 1}>
@@ -70,25 +70,19 @@ export function MetaFan({ clusters, leader, use }: MetaFanProps) {
   );
 }
 
-/** `null` is the leader's place in its zone. */
-function columnPeers({ peers, hasLeader }: MetaZone): readonly (MetaPeer | null)[] {
-  return hasLeader ? [null, ...peers] : peers;
-}
-
 interface FanZoneProps {
   readonly stand: ZoneSlot;
-  readonly leader: MetaPeer | null;
   readonly placed: boolean;
   readonly use: MetaDiagramContext;
 }
 
-function FanZone({ stand: { zone, from, to }, leader, placed, use }: FanZoneProps) {
+function FanZone({ stand: { zone, from, to }, placed, use }: FanZoneProps) {
   const { tag, servers } = zone;
   return (
     <>
-      {columnPeers(zone).map((peer, index) => (
-        <div key={peer ? peerKey(peer) : ''} className="row-start-1 grid" style={{ gridColumnStart: from + index }}>
-          {peer ? <FanPeer peer={peer} use={use} /> : leader && <LeaderPlace leader={leader} />}
+      {zone.peers.map((peer, index) => (
+        <div key={peerKey(peer)} className="row-start-1 grid" style={{ gridColumnStart: from + index }}>
+          <FanPeer peer={peer} use={use} />
         </div>
       ))}
       {(tag !== '' || !placed) && (
@@ -118,49 +112,32 @@ function Bracket({ row, from, to, children }: BracketProps) {
   );
 }
 
-/** Lines from below the leader to the centre of each column. All columns are equally wide. */
-function Spokes({ columns }: { readonly columns: readonly (MetaPeer | null)[] }) {
-  const middle = columns.length / 2;
+/** One line above all peers, and one down to each. All columns are equally wide. */
+function Lines({ peers }: { readonly peers: readonly MetaPeer[] }) {
   return (
-    <svg
-      aria-hidden="true"
-      viewBox={`0 0 ${String(columns.length)} 1`}
-      preserveAspectRatio="none"
-      className="-mt-1 block h-10 w-full"
-    >
-      {columns.map((peer, index) => (
-        <line
-          key={peer ? peerKey(peer) : ''}
-          x1={middle}
-          y1={0}
-          x2={index + 0.5}
-          y2={1}
-          vectorEffect="non-scaling-stroke"
-          className={peer ? lineOf(peer) : 'stroke-text-2 stroke-3'}
-        />
+    <div aria-hidden className="relative flex h-7 items-end justify-around">
+      <span
+        className="absolute top-3 border-t border-line-strong"
+        style={{ insetInline: `${String(50 / peers.length)}%` }}
+      />
+      {peers.map((peer) => (
+        <span key={peerKey(peer)} className={clsx('relative flex h-4 w-0 justify-center', lineOf(peer))}>
+          {peer.role === 'leader' && (
+            <span className="absolute -top-3 flex bg-ground px-1.5 py-1">
+              <Crown />
+            </span>
+          )}
+        </span>
       ))}
-    </svg>
+    </div>
   );
 }
 
 /** A ghost peer has no line to the leader. */
 function lineOf(peer: MetaPeer): string {
-  if (peer.ghost) return 'stroke-transparent';
-  if (peer.presence.kind !== 'answering') return 'stroke-unknown [stroke-dasharray:3_4]';
-  return peer.log.kind === 'behind' ? 'stroke-busy stroke-[1.5]' : 'stroke-line-strong';
-}
-
-/** The leader is drawn at the top. This shows where it stands, at the end of a heavy line. */
-function LeaderPlace({ leader }: { readonly leader: MetaPeer }) {
-  const { t } = useTranslation();
-  return (
-    <span data-testid="leader-place" className="flex min-w-0 flex-col items-center gap-1 px-0.5 pb-1 text-center">
-      <span className="flex size-10 items-center justify-center rounded-full border-2 border-text-2">
-        <Crown />
-      </span>
-      <Name text={leader.server ?? t('meta:nameless', { peer: leader.peer ?? '?' })} className="type-strong" />
-    </span>
-  );
+  if (peer.ghost) return '';
+  if (peer.presence.kind !== 'answering') return 'border-l border-dashed border-unknown';
+  return peer.log.kind === 'behind' ? 'border-l-2 border-busy' : 'border-l border-line-strong';
 }
 
 function FanPeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDiagramContext }) {
@@ -172,6 +149,7 @@ function FanPeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDia
       <PeerCircle peer={peer} />
       {name !== null && <Name text={name} className="type-strong text-center wrap-anywhere" />}
       <span className="type-small flex max-w-full flex-col items-center text-center">
+        {peer.role === 'leader' && <span className="font-medium">{use.leads}</span>}
         <span className={clsx('wrap-anywhere', peerTextClass(peer))}>{contact}</span>
         {log !== null && <span className={peer.log.kind === 'behind' ? 'text-busy-ink' : 'text-text-3'}>{log}</span>}
         {peer.ghost && <span className="text-warn-ink">{t('meta:ghost')}</span>}

@@ -67,7 +67,7 @@ describe('the meta group diagram', () => {
     expect(nameOf(peer(/^n2/))).toBe('n2: follower, seen 0.4 s ago, in sync');
   });
 
-  it("leaves the leader's position empty while there is no leader", () => {
+  it('says so while there is no leader', () => {
     show(modelFixture('noQuorum'));
     expect(screen.getByTestId('meta-vacant').textContent).toContain('no quorum');
     expect(screen.queryByRole('checkbox', { name: /leader/ })).toBeNull();
@@ -94,10 +94,11 @@ describe('the meta group diagram', () => {
     expect(peer(/^nats-server-39/).textContent).toContain('nats-server-39');
   });
 
-  it.each([3, 40])('gives the leader a place in its zone, among %i other peers', (count) => {
+  it.each([3, 40])('draws the leader once, in its zone, among %i other peers', (count) => {
     show(drawn(numerous(count).withServer('w1', { cluster: 'WEST' }).withMetaLeader('w1')));
     expect(screen.getByRole('button', { name: /WEST/ })).toBeDefined();
-    expect(screen.getByTestId('leader-place').textContent).toBe('w1');
+    expect(screen.getByTestId('meta-drawing').textContent.match(/w1/gu)).toHaveLength(1);
+    expect(peer(/^w1/).textContent).toContain('leader');
   });
 
   it('lists JetStream servers outside the meta group', () => {

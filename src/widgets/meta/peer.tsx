@@ -72,14 +72,10 @@ const stroke: Readonly<Record<MarkValue, string>> = {
 /** Longer names go below the circle. */
 const fits = 4;
 
-interface PeerCircleProps {
-  readonly peer: MetaPeer;
-  readonly large?: boolean;
-}
-
 /** A peer's circle, with its name if it fits and its mark on the edge. A ghost's circle is unfilled. */
-export function PeerCircle({ peer, large = false }: PeerCircleProps) {
-  const size = large ? 46 : 40;
+export function PeerCircle({ peer }: { readonly peer: MetaPeer }) {
+  const isLeader = peer.role === 'leader';
+  const size = 44;
   const middle = size / 2;
   const name = literal(peer.server ?? '?');
   return (
@@ -91,7 +87,7 @@ export function PeerCircle({ peer, large = false }: PeerCircleProps) {
           r={middle - 2}
           className={clsx(
             peer.ghost ? 'fill-none' : 'fill-panel',
-            large ? 'stroke-2' : 'stroke-[1.5]',
+            isLeader ? 'stroke-3' : 'stroke-[1.5]',
             stroke[peerMark(peer)],
           )}
         />
@@ -102,7 +98,7 @@ export function PeerCircle({ peer, large = false }: PeerCircleProps) {
             textAnchor="middle"
             className={clsx(
               peerMark(peer) === 'unknown' ? 'fill-text-2' : 'fill-text',
-              large ? 'type-strong' : 'type-body',
+              isLeader ? 'type-strong' : 'type-body',
             )}
           >
             {name}

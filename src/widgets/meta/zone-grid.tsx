@@ -13,7 +13,6 @@ import { ZoneLabel, ZoneResponding } from './zone-label.tsx';
 
 interface MetaZoneGridProps {
   readonly clusters: readonly MetaCluster[];
-  readonly leader: MetaPeer | null;
   /** The width of the whole diagram, in px. */
   readonly width: number;
   readonly use: MetaDiagramContext;
@@ -24,13 +23,13 @@ const column = 176;
 /** Rows in a zone before it gets another column. */
 const rows = 20;
 
-/** Layout for many followers: listed by zone, with zones grouped by cluster. */
-export function MetaZoneGrid({ clusters, leader, width, use }: MetaZoneGridProps) {
+/** Layout for many peers: listed by zone, with zones grouped by cluster. */
+export function MetaZoneGrid({ clusters, width, use }: MetaZoneGridProps) {
   const available = Math.max(Math.floor(width / column), 1);
   const named = clusters.length > 1;
   const columns = Math.min(Math.max(...clusters.map(({ zones }) => widthOf(zones, available))), available);
   return (
-    <div className="flex flex-col gap-3 border-t border-line pt-3">
+    <div className="flex flex-col gap-3">
       {clusters.map((cluster) => (
         <section key={cluster.name} className="flex flex-col gap-1.5">
           {named && (
@@ -40,14 +39,7 @@ export function MetaZoneGrid({ clusters, leader, width, use }: MetaZoneGridProps
           )}
           <div className="grid items-start gap-2" style={grid(columns)}>
             {cluster.zones.map((zone) => (
-              <ZoneSection
-                key={zone.tag}
-                zone={zone}
-                leader={leader}
-                maxColumns={columns}
-                placed={cluster.name !== null}
-                use={use}
-              />
+              <ZoneSection key={zone.tag} zone={zone} maxColumns={columns} placed={cluster.name !== null} use={use} />
             ))}
           </div>
         </section>
@@ -73,16 +65,14 @@ const grid = (columns: number) => ({ gridTemplateColumns: `repeat(${String(colum
 
 interface ZoneSectionProps {
   readonly zone: MetaZone;
-  readonly leader: MetaPeer | null;
   /** The number of available columns. */
   readonly maxColumns: number;
   readonly placed: boolean;
   readonly use: MetaDiagramContext;
 }
 
-function ZoneSection({ zone, leader, maxColumns, placed, use }: ZoneSectionProps) {
-  const { t } = useTranslation();
-  const { tag, peers, servers, hasLeader } = zone;
+function ZoneSection({ zone, maxColumns, placed, use }: ZoneSectionProps) {
+  const { tag, peers, servers } = zone;
   const columns = columnsOf(zone, maxColumns);
   return (
     <div className="min-w-0 rounded-panel border border-line" style={{ gridColumn: `span ${String(columns)}` }}>
@@ -94,16 +84,7 @@ function ZoneSection({ zone, leader, maxColumns, placed, use }: ZoneSectionProps
           </span>
         </div>
       )}
-      <div
-        className="grid grid-flow-col gap-x-3 p-1"
-        style={{ ...grid(columns), ...rowsOf(peers.length + Number(hasLeader), columns) }}
-      >
-        {hasLeader && leader && (
-          <span data-testid="leader-place" className="flex min-h-6 items-center gap-1.5 px-1">
-            <Crown />
-            <Name text={leader.server ?? t('meta:nameless', { peer: leader.peer ?? '?' })} className="type-strong" />
-          </span>
-        )}
+      <div className="grid grid-flow-col gap-x-3 p-1" style={{ ...grid(columns), ...rowsOf(peers.length, columns) }}>
         {peers.map((peer) => (
           <ZonePeer key={peerKey(peer)} peer={peer} use={use} />
         ))}
@@ -126,8 +107,16 @@ function ZonePeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDi
         text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })}
         className={clsx('wrap-anywhere', peerMark(peer) === 'unknown' && 'text-text-2')}
       />
-      <span className={clsx('type-small whitespace-nowrap', peerTextClass(peer))}>
-        {peer.ghost ? t('meta:ghostShort') : short}
+      <span className={clsx('type-small flex items-center gap-1 whitespace-nowrap', peerTextClass(peer))}>
+        {peer.role === 'leader' ? (
+          <>
+            <Crown /> {t('model:role.leader')}
+          </>
+        ) : peer.ghost ? (
+          t('meta:ghostShort')
+        ) : (
+          short
+        )}
       </span>
     </PeerNode>
   );

@@ -23,22 +23,20 @@ function arranged(cluster: TestCluster, tags: Readonly<Record<string, string>> =
   return arrangeMetaGroup(meta, [...model.metas.values()], [...model.servers.values()]);
 }
 
-/** `C1: az:a♛[n2] az:b[n3 n4]` */
+/** `C1: az:a[n1 n2] az:b[n3 n4]` */
 const drawn = ({ clusters }: ReturnType<typeof arranged>) =>
   clusters.map(
     ({ name, zones }) =>
-      `${String(name)}: ${zones
-        .map(({ tag, peers, hasLeader }) => `${tag}${hasLeader ? '♛' : ''}[${peers.map(peerKey).join(' ')}]`)
-        .join(' ')}`,
+      `${String(name)}: ${zones.map(({ tag, peers }) => `${tag}[${peers.map(peerKey).join(' ')}]`).join(' ')}`,
   );
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 
 describe('meta group peers', () => {
-  it('are grouped by zone, with the leader separate', () => {
+  it('are grouped by zone', () => {
     const group = arranged(five, { n1: 'az:a', n2: 'az:a', n3: 'az:b', n4: 'az:b', n5: 'az:c' });
     expect(group.leader?.server).toBe('n1');
-    expect(drawn(group)).toEqual(['C1: az:a♛[n2] az:b[n3 n4] az:c[n5]']);
+    expect(drawn(group)).toEqual(['C1: az:a[n1 n2] az:b[n3 n4] az:c[n5]']);
     expect(group.clusters[0]?.zones[0]?.servers).toEqual(['n1', 'n2']);
   });
 
@@ -55,24 +53,24 @@ describe('meta group peers', () => {
 
   it('keep a zone that contains only the leader', () => {
     expect(drawn(arranged(five, { n1: 'az:a', n2: 'az:b', n3: 'az:b', n4: 'az:b', n5: 'az:b' }))).toEqual([
-      'C1: az:a♛[] az:b[n2 n3 n4 n5]',
+      'C1: az:a[n1] az:b[n2 n3 n4 n5]',
     ]);
   });
 
   it('without a tag come last, and names sort numerically', () => {
     const numerous = aCluster().withServers('n1', 'n2', 'n10', 'n9');
-    expect(drawn(arranged(numerous, { n9: 'az:a' }))).toEqual(['C1: az:a[n9] ♛[n2 n10]']);
+    expect(drawn(arranged(numerous, { n9: 'az:a' }))).toEqual(['C1: az:a[n9] [n1 n2 n10]']);
   });
 
   it('are grouped by cluster', () => {
     const two = five.withServer('w1', { cluster: 'WEST' }).withServer('w2', { cluster: 'WEST' });
-    expect(drawn(arranged(two))).toEqual(['C1: ♛[n2 n3 n4 n5]', 'WEST: [w1 w2]']);
+    expect(drawn(arranged(two))).toEqual(['C1: [n1 n2 n3 n4 n5]', 'WEST: [w1 w2]']);
   });
 
   it('that were never seen come last, outside any cluster', () => {
     const ghosts = five.withMembers(['n1', 'n2', 'n3', 'n4', 'n5', 'old1']);
     const group = arranged(ghosts);
-    expect(drawn(group)).toEqual(['C1: ♛[n2 n3 n4 n5]', 'null: [old1]']);
+    expect(drawn(group)).toEqual(['C1: [n1 n2 n3 n4 n5]', 'null: [old1]']);
     expect(group.clusters[1]?.zones[0]?.peers[0]).toMatchObject({ ghost: true });
   });
 

@@ -5,7 +5,7 @@ import { isInService } from '#domain/cluster/model/presence.ts';
 import { isZoneTag } from '#domain/cluster/model/zones.ts';
 import { byName, grouped } from './grouping.ts';
 
-/** A meta group's peers by location, with the leader separate. */
+/** A meta group's peers by location. */
 export interface MetaArrangement {
   readonly leader: MetaPeer | null;
   /** Sorted by name; peers of unknown location come last. */
@@ -17,17 +17,15 @@ export interface MetaCluster {
   /** `null`: these peers have never reported their cluster. */
   readonly name: ClusterName | null;
   readonly zones: readonly MetaZone[];
-  /** All its named peers, including the leader. */
+  /** All its named peers. */
   readonly servers: readonly ServerName[];
 }
 
 export interface MetaZone {
   /** The zone tag, for example `az:a`; empty if there is none. */
   readonly tag: string;
-  /** Excludes the leader. */
   readonly peers: readonly MetaPeer[];
-  readonly hasLeader: boolean;
-  /** All its named peers, including the leader. */
+  /** All its named peers. */
   readonly servers: readonly ServerName[];
 }
 
@@ -74,10 +72,7 @@ export function arrangeMetaGroup(
 function zoneOf(tag: string, peers: readonly MetaPeer[]): MetaZone {
   return {
     tag,
-    peers: peers
-      .filter(({ role }) => role !== 'leader')
-      .toSorted((a, b) => byName(a.server, b.server) || compareNames(peerKey(a), peerKey(b))),
-    hasLeader: peers.some(({ role }) => role === 'leader'),
+    peers: peers.toSorted((a, b) => byName(a.server, b.server) || compareNames(peerKey(a), peerKey(b))),
     servers: namesOf(peers),
   };
 }
@@ -98,12 +93,11 @@ function nonPeersOf(
     .toSorted((a, b) => compareNames(a.server.name, b.server.name));
 }
 
-/** Counts a zone's peers that are in service, including the leader. `null`: that is unknown for one of them. */
-export function respondingIn({ peers, hasLeader }: MetaZone): { readonly have: number | null; readonly of: number } {
-  const leader = hasLeader ? 1 : 0;
+/** Counts a zone's peers that are in service. `null`: that is unknown for one of them. */
+export function respondingIn({ peers }: MetaZone): { readonly have: number | null; readonly of: number } {
   const have = peers.filter(({ presence }) => isInService(presence)).length;
   const isKnown = peers.every(({ presence }) => presence.kind !== 'unknown');
-  return { have: isKnown ? have + leader : null, of: peers.length + leader };
+  return { have: isKnown ? have : null, of: peers.length };
 }
 
 function namesOf(peers: readonly MetaPeer[]): readonly ServerName[] {
