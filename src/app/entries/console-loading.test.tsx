@@ -40,6 +40,7 @@ it.each([
   'meta',
   'topology',
   'topology?view=flows',
+  'what-if',
   'what-if?servers=nats-production-eu-central-1-0',
   'activity',
 ])('%s never says that there is nothing while it is loading', async (path) => {

@@ -184,6 +184,16 @@ describe('the console during a failure', () => {
     expect(rowsIn(/^Caught up in the last hour/)).toHaveLength(1);
   });
 
+  it('opens Failure impact with the weakest case, and leaves it empty once that is cleared', async () => {
+    await openConsole(code, demoCluster(), 'what-if');
+    await until(() => {
+      const weakest = screen.getAllByTestId('stopping-set')[0]!.dataset['servers'];
+      expect(screen.getByTestId('what-if').dataset['servers']).toBe(weakest);
+    });
+    fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
+    await until(() => screen.getByRole('region', { name: 'No servers selected' }));
+  });
+
   it('shows a replica’s lag in its placement cell as it shrinks, until it is in sync', async () => {
     const cluster = demoCluster();
     const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import * as v from 'valibot';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { FailureImpact } from '#domain/cluster/failure-impact/failure-impact.ts';
@@ -43,12 +43,21 @@ export function FailureImpactPage() {
   const cluster = useCluster();
   const { servers, metas, streams } = useFailureImpactRows();
   const [{ servers: text, show }, set] = usePageSearch(search);
-  const chosen = useMemo(() => selectionOf(text), [text]);
-  const { consequence, asked, streamsKnown } = useFailureImpact(servers, metas, streams, chosen);
   const found = useStoppingSets(servers, metas, streams.rows, maxSets);
+  const isCounting = !streams.loaded || found === null || (found.sets.length === 0 && streams.isReading);
+  // Until somebody chooses, even if it is nothing, the page shows the weakest case.
+  const [hasChosen, setChosen] = useState(false);
+  const isWeakest = text === '' && !hasChosen;
+  const shown = isWeakest && !isCounting ? selectionText(found.sets[0]?.servers ?? []) : text;
+  const chosen = useMemo(() => selectionOf(shown), [shown]);
+  const { consequence, asked, streamsKnown } = useFailureImpact(servers, metas, streams, chosen);
   // Streams of unknown state count as not stopping, which would look reassuring.
   const isStale = cluster !== null && cluster.link !== 'live';
-  const choose = (names: readonly ServerName[]) => set({ servers: selectionText(names) });
+  const isPending = isWeakest && isCounting && !isStale;
+  const choose = (names: readonly ServerName[]) => {
+    setChosen(true);
+    set({ servers: selectionText(names) });
+  };
 
   const moreAccess = useMoreAccessHref();
   const account = cluster?.accounts.find(({ id }) => id === cluster.tenant);
@@ -66,7 +75,7 @@ export function FailureImpactPage() {
       <div className="grid grid-cols-1 items-start gap-x-8 gap-y-4 @3xl:grid-cols-[minmax(13rem,1fr)_minmax(0,3fr)]">
         <Panel
           title={t('what-if:simulate')}
-          meta={t('what-if:selected', { count: chosen.length })}
+          meta={isPending ? undefined : t('what-if:selected', { count: chosen.length })}
           right={
             chosen.length > 0 && (
               <Button size="small" look="quiet" onClick={() => choose([])}>
@@ -78,8 +87,16 @@ export function FailureImpactPage() {
           <ServerPicker servers={servers} chosen={new Set(chosen)} onChoose={choose} />
         </Panel>
         <div className="grid min-w-0 grid-cols-1 items-start gap-x-8 gap-y-4 @5xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
-          <Panel title={asked.length === 0 ? t('what-if:none') : <Without servers={asked} />} padding="none">
-            {asked.length === 0 ? (
+          <Panel
+            title={
+              asked.length > 0 ? <Without servers={asked} /> : t(isPending ? 'what-if:sets.counting' : 'what-if:none')
+            }
+            meta={isWeakest && asked.length > 0 ? t('what-if:weakest') : undefined}
+            padding="none"
+          >
+            {isPending ? (
+              <Skeleton label={t('model:loading')} lines={5} />
+            ) : asked.length === 0 ? (
               <EmptyState title={t('what-if:noneBody')} />
             ) : isStale ? (
               <EmptyState title={t('what-if:stale')} />
@@ -92,7 +109,7 @@ export function FailureImpactPage() {
           <Panel title={t('what-if:sets.title')} padding="none">
             {isStale ? (
               <EmptyState title={t('what-if:stale')} />
-            ) : !streams.loaded || found === null || (found.sets.length === 0 && streams.isReading) ? (
+            ) : isCounting ? (
               <Skeleton label={t('what-if:sets.counting')} lines={5} />
             ) : (
               <StreamNames of={streams.rows}>

@@ -1,7 +1,7 @@
 /** Failure impact: what would stop if the selected servers failed. */
 export default {
   title: 'Failure impact',
-  lead: 'See what would stop if the selected servers failed. Calculated from the current state; nothing is sent to the cluster.',
+  lead: 'What would stop if these servers failed. Nothing is sent to the cluster.',
   simulate: 'Simulate failure',
   servers: 'Servers',
   selected: '{{count}} selected',
@@ -10,8 +10,9 @@ export default {
   zones: 'Zones',
   clusters: 'Clusters',
   link: 'Failure impact',
+  weakest: 'the weakest case',
   none: 'No servers selected',
-  noneBody: 'Select servers, a zone, a cluster or one of the weakest points.',
+  noneBody: 'Select servers, or one of the weakest points.',
   stale: 'This cannot be calculated without current data.',
   heading: 'Without {{servers}}',
   headingMore: 'Without {{servers}} and {{more}} more',
@@ -116,7 +117,7 @@ export default {
     title: 'Weakest points',
     counting: 'Calculating',
     none: 'No replicated stream or meta group that works now would be stopped by losing responding servers.',
-    note: 'These are the smallest sets of servers whose failure stops a replicated stream or a meta group. An R1 stream stops with its server and is not listed separately.',
+    note: 'The smallest sets whose failure stops a replicated stream or a meta group.',
     stop_one: '{{count}} stream stops',
     stop_other: '{{count}} streams stop',
     meta: 'the meta group stops',
