@@ -143,19 +143,3 @@ test('without traffic, every number in a lane matches what the server reports', 
   await expectNoAxeProblem(page);
   await expect(page.getByRole('table', { name: 'Raft log' })).toBeAttached();
 });
-
-test('the chart library is not loaded before a chart is shown', { tag: '@verify' }, async ({ page }) => {
-  const held: string[] = [];
-  page.on('response', (response) => {
-    if (response.request().resourceType() !== 'script') return;
-    void response.text().then((text) => {
-      if (text.includes('recharts')) held.push(response.url());
-    });
-  });
-  await openHealthy(page, world, place);
-  await expect(page.getByTestId('raft-lane')).toHaveCount(3);
-  expect(held).toEqual([]);
-  await page.getByRole('button', { name: 'Show lag history' }).click();
-  await expect(page.locator('.recharts-wrapper')).toBeVisible();
-  await expect.poll(() => held.length).toBeGreaterThan(0);
-});

@@ -27,7 +27,7 @@ budget('whole engine', fullEngine, budgets.engine);
 budget('SDK for hosts', ['conclave-embed.js'], budgets.sdk);
 
 // Only the chart may import the chart library: no screen loads it until a chart is shown.
-const chart = 'src/widgets/lag/lag-chart.tsx';
+const chart = 'src/ui/time-chart/plot.tsx';
 for (const key of Object.keys(manifest).filter((name) => name.endsWith('.html') || name.endsWith('.tsx'))) {
   const holds = closure(key, false).files.some((file) => read(file).includes('recharts'));
   if (holds !== (key === chart)) problems.push(`${key} ${holds ? 'loads' : 'does not load'} recharts`);

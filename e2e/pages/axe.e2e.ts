@@ -11,7 +11,7 @@ const screens = {
     ['overview', '[data-testid="overview-sentence"]'],
     ['meta', '[data-testid="meta-drawing"]'],
     ['meta?servers=n1,n4', '[data-testid="consequence-bar"]'],
-    ['servers', '[data-testid="server-row"]'],
+    ['servers', '[data-lane="cpu"] .recharts-wrapper'],
     ['servers/n1', '[data-testid="server-title"]'],
     ['streaming', 'role=heading[name="NATS Streaming"]'],
     ['activity', 'text=Audit log'],
@@ -33,7 +33,7 @@ const screens = {
     ['streams/ORDERS/ORDERS', '[data-testid="consumer-row"]'],
     ['streams/ORDERS/ORDERS/replicas', '[data-testid="raft-lane"]'],
     ['streams/ORDERS/ORDERS?log=table', 'role=table[name="Raft log"]'],
-    ['streams/ORDERS/ORDERS?lag=shown&span=minutes', '.recharts-wrapper'],
+    ['streams/ORDERS/ORDERS?lag=shown&span=minutes', '[data-testid="lag-chart"]'],
     ['streams/ORDERS/ORDERS/consumers/billing', '[data-testid="consumer-title"]'],
   ],
 } satisfies Screens;

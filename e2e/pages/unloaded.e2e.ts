@@ -29,6 +29,7 @@ test(
   async ({ page, start }) => {
     const world = await start(demoCluster());
     const guide = page.waitForRequest('**/assets/guide-parts-*.js');
+    await page.route('**/assets/plot-*.js', (route) => route.fulfill({ status: 404 }));
     await openHealthy(page, world, 'lag');
     await expect(page.getByTestId('lag-sentence')).toBeVisible();
     await page.evaluate((url) => import(url).then(() => undefined), (await guide).url());

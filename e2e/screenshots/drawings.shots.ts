@@ -9,7 +9,7 @@ const drawings = [
   { drawing: 'meta', path: 'meta', shown: '[data-testid="meta-drawing"]' },
   { drawing: 'placement', path: 'placement', shown: '[data-testid="placement-matrix"]' },
   { drawing: 'topology', path: 'topology', shown: '[data-testid="topology-server"]' },
-  { drawing: 'lag', path: 'lag', shown: '[data-testid="lag-chart"] svg.recharts-surface:has(.recharts-line)' },
+  { drawing: 'lag', path: 'lag', shown: '[data-testid="lag-chart"]' },
   { drawing: 'stream', path: 'streams/ACC1/ORDERS/replicas', shown: '[data-testid="raft-summary"]' },
   { drawing: 'what-if', path: 'what-if?servers=n1,n2', shown: '[data-testid="what-if-line"]' },
 ] as const;

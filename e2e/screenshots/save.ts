@@ -5,6 +5,13 @@ import { expect, type Page } from '@playwright/test';
 export async function saveScreenshot(page: Page, name: string) {
   await page.evaluate(() => document.fonts.ready);
   await expect(page.locator('[data-fitting]')).toHaveCount(0);
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('[data-testid="chart-plot"]')].every((plot) => {
+      const { top, bottom } = plot.getBoundingClientRect();
+      // Only those in view are drawn.
+      return top > innerHeight - 80 || bottom < 120 || plot.querySelector('[data-drawn="true"]') !== null;
+    }),
+  );
   const picture = await page.screenshot({ path: `.cache/screenshots/${name}.png` });
   if (existsSync(`docs/screenshots/${name}.png`)) writeFileSync(`docs/screenshots/${name}.png`, picture);
 }

@@ -23,7 +23,7 @@ export function lazyComponent<Props extends object>(
   };
 }
 
-function NotLoaded() {
+export function NotLoaded() {
   const { t } = useTranslation();
   return <span className="type-small self-center text-warn-ink">{t('ui:notLoaded')}</span>;
 }

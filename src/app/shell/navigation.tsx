@@ -107,7 +107,7 @@ export interface NavListProps {
 }
 
 /** These take over the time range of the page that is left. */
-const withTime: readonly ScreenName[] = ['overview', 'lag', 'activity'];
+const withTime: readonly ScreenName[] = ['overview', 'servers', 'lag', 'activity'];
 
 /** Links to screens, each with its count, in groups. */
 export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListProps) {

@@ -98,53 +98,53 @@ function Board({ board }: { readonly board: LagBoard }) {
     [board.rows],
   );
   const hasUnknown = board.unknown > 0;
-  if (board.rows.length === 0 && board.use.kept + board.use.dropped === 0) return <ByServer board={board} />;
   return (
     <>
-      <Panel
-        title={t(hasUnknown ? 'lag:board.behindOrUnknown' : 'lag:board.behindNow')}
-        meta={
-          hasUnknown
-            ? t('lag:board.counts', { behind: formatCount(board.behind), unknown: formatCount(board.unknown) })
-            : formatCount(board.behind)
-        }
-        right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
-        padding="none"
-      >
-        <LaggingReplicas
-          rows={behind}
-          empty={
-            filter === '' || behind.length === 0 ? (
-              <EmptyState title={t(hasUnknown ? 'lag:board.noneKnown' : 'lag:board.none')} />
-            ) : (
-              <EmptyState
-                title={t('lag:board.noneFiltered')}
-                action={<Button onClick={() => set({ filter: '' })}>{t('lag:board.clear')}</Button>}
-              />
-            )
+      {board.rows.length > 0 && (
+        <Panel
+          title={t(hasUnknown ? 'lag:board.behindOrUnknown' : 'lag:board.behindNow')}
+          meta={
+            hasUnknown
+              ? t('lag:board.counts', { behind: formatCount(board.behind), unknown: formatCount(board.unknown) })
+              : formatCount(board.behind)
           }
-        />
-        <Advice rows={behind} />
-        {board.more > 0 && (
-          <p className="type-small border-t border-line px-3 py-2 text-text-3">
-            {t('lag:board.more', { count: board.more })}
-            <MarkExportsPartial />
-          </p>
-        )}
-      </Panel>
+          right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
+          padding="none"
+        >
+          <LaggingReplicas
+            rows={behind}
+            empty={
+              filter === '' || behind.length === 0 ? (
+                <EmptyState title={t(hasUnknown ? 'lag:board.noneKnown' : 'lag:board.none')} />
+              ) : (
+                <EmptyState
+                  title={t('lag:board.noneFiltered')}
+                  action={<Button onClick={() => set({ filter: '' })}>{t('lag:board.clear')}</Button>}
+                />
+              )
+            }
+          />
+          <Advice rows={behind} />
+          {board.more > 0 && (
+            <p className="type-small border-t border-line px-3 py-2 text-text-3">
+              {t('lag:board.more', { count: board.more })}
+              <MarkExportsPartial />
+            </p>
+          )}
+        </Panel>
+      )}
       {recovered.length > 0 && (
         <Panel title={t('lag:board.recovered')} meta={formatCount(recovered.length)} padding="none">
           <LaggingReplicas rows={recovered} empty={<EmptyState title={t('lag:board.noneFiltered')} />} />
         </Panel>
       )}
-      <History board={board} />
-      <ByServer board={board} />
+      {board.replicaCount > 0 && <History board={board} />}
+      <ByServer />
     </>
   );
 }
 
-/** While no replica has lagged, this is all that the page shows. */
-function ByServer({ board }: { readonly board: LagBoard }) {
+function ByServer() {
   const { t } = useTranslation();
   const key = useClusterKey();
   const cluster = useCluster();
@@ -158,7 +158,6 @@ function ByServer({ board }: { readonly board: LagBoard }) {
       padding="none"
     >
       <ServerLagTable rows={rows} filter={filter} hrefOf={({ server }) => paths.server(key, server)} />
-      <p className="type-small border-t border-line px-3 py-2 text-text-3">{historyNote(t, board)}</p>
     </Panel>
   );
 }
@@ -202,10 +201,13 @@ function History({ board }: { readonly board: LagBoard }) {
   const now = useCluster()?.now ?? 0;
   const [{ view }, set] = usePageSearch(search);
   const { range, onRange } = useTimeRange('hour');
+  const hasLagged = history.rows.some(({ values }) => values.some((value) => value > 0));
+  const isCalm = history.rows.length === 1 && !hasLagged && board.rows.length + board.use.dropped === 0;
   return (
     <HistoryPanel
       title={t('lag:history.title')}
-      meta={t('lag:history.worst')}
+      meta={isCalm ? undefined : t('lag:history.worst')}
+      namedBy={isCalm ? 'none' : 'replica'}
       series={history.rows}
       isLoading={!history.loaded}
       servers={servers.rows}

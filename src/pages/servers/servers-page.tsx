@@ -1,12 +1,13 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
+import { compareNames } from '#lib/compare-names.ts';
 import { useCluster, useServers } from '#state/cluster/use-rows.ts';
 import { useRowTrends } from '#state/cluster/use-trends.ts';
 import { useFlows } from '#state/flows.tsx';
 import { useTenant } from '#state/sign-in/use-tenant.ts';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
 import { paths } from '#text/paths.ts';
-import { sortOf, sortText } from '#ui/data-table/column.ts';
+import { sortOf, sortRows, sortText } from '#ui/data-table/column.ts';
 import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
 import { EmptyState } from '#ui/empty-state.tsx';
 import { Page } from '#ui/page.tsx';
@@ -15,6 +16,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { PartialChip } from '#widgets/partial-chip.tsx';
 import { serverTrendColumns } from '#widgets/server-columns/trend.ts';
 import { ServerTable, useServerColumns } from '#widgets/server-table.tsx';
+import { ComparisonPanel } from './comparison-panel.tsx';
 import { NarrowMutes, useMuteColumn } from './mutes.tsx';
 
 const search = v.object({ sort: searchText(''), view: searchChoice(['health', 'report'] as const) });
@@ -33,6 +35,10 @@ export function ServersPage() {
     () => (isTenant ? reported : [...reported, ...serverTrendColumns(t, trends, 'minutes')]),
     [t, isTenant, reported, trends],
   );
+  const sorted = useMemo(() => {
+    const named = servers.rows.toSorted((a, b) => compareNames(a.name, b.name));
+    return sortRows(named, columns, sortOf(sort));
+  }, [servers.rows, columns, sort]);
   return (
     <Page
       title={t('servers:title')}
@@ -75,6 +81,7 @@ export function ServersPage() {
           />
         )}
       </div>
+      {!isTenant && sorted.length > 0 && <ComparisonPanel servers={sorted} />}
     </Page>
   );
 }

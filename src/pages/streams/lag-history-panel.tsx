@@ -54,7 +54,7 @@ function Shown({ stream }: { readonly stream: StreamModel }) {
       title={t('lag:history.title')}
       series={history.rows}
       isLoading={!history.loaded || board === null}
-      isOfOneStream
+      namedBy="server"
       servers={servers.rows}
       since={board?.startedAt ?? null}
       now={now}

@@ -4,7 +4,7 @@ import { subjectKey } from '#domain/cluster/diagnosis/subjects.ts';
 import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
 import { paths, withRange } from '#text/paths.ts';
-import { useRows } from '#state/engine/use-topic.ts';
+import { useRows, useSelected } from '#state/engine/use-topic.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
 import { useChosenRange, useTimeRange } from '#state/use-time-range.ts';
 import { useIncidentHistory } from './use-periods.ts';
@@ -37,6 +37,9 @@ export function useTrendCharts(subject: ChartSubject) {
   return {
     kind,
     trend: loaded ?? (last.id === id ? last.trend : null),
+    isReading: useSelected('cluster', {}, ({ rows }) =>
+      rows.some(({ link, summary }) => link === 'live' && summary.reading !== null),
+    ),
     range,
     onRange,
     presets,

@@ -1,4 +1,5 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { TopicName, Topics } from '#contract/contract.ts';
 import type { TopicFilter } from '#engine/protocol.ts';
 import { useEngine } from './engine-context.tsx';
@@ -52,6 +53,25 @@ export function useRows<Topic extends TopicName>(
 /** The row of a topic that has at most one. */
 export function useRow<Topic extends TopicName>(...watch: Parameters<typeof useRows<Topic>>): Topics[Topic] | null {
   return useRows(...watch).rows[0] ?? null;
+}
+
+/** The row of such a topic for each of several filters. */
+export function useRowOfEach<Topic extends TopicName>(
+  topic: Topic,
+  wanted: readonly TopicFilter[],
+): readonly (Topics[Topic] | undefined)[] {
+  const client = useEngine();
+  const text = JSON.stringify(wanted);
+  const filters = useMemo(() => trust<readonly TopicFilter[]>(JSON.parse(text)), [text]);
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      const stops = filters.map((filter) => client.subscribe(topic, filter, listener));
+      return () => stops.forEach((stop) => stop());
+    },
+    [client, topic, filters],
+  );
+  const read = useShallow(() => filters.map((filter) => client.rows(topic, filter).listing.getState().rows[0]));
+  return useSyncExternalStore(subscribe, () => read(null));
 }
 
 export function useStaleRows<Row>(listing: TopicListing<Row>, toStale?: (row: Row) => Row): TopicListing<Row> {

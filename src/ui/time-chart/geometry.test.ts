@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '#testing/property.ts';
-import type { Marker } from './chart.ts';
-import { areaPaths, scaleOf, stacked, timeTicks, unknownPeriods } from './geometry.ts';
+import type { Marker, Points } from './chart.ts';
+import { evenEdges, rowsOf, scaleOf, timeTicks, unknownPeriods } from './geometry.ts';
 import { groupMarkers } from './marker-groups.ts';
 
-const axis = { from: 0, to: 100, first: 20, step: 10 };
+const axis = { from: 0, to: 100, edges: evenEdges(20, 10, 4) };
+
+const drawn = (...layers: Points[]) => rowsOf(axis, layers).map(({ at, values }) => [at, ...values]);
 
 it('draws nothing where a value is unknown, and hatches exactly the rest', () => {
   const values = [4, null, 0, 2];
-  expect(areaPaths(axis, values, [], 4).line).toBe(
-    'M200.0 0.0L250.0 0.0L300.0 0.0M400.0 1000.0L450.0 1000.0L550.0 500.0L600.0 500.0',
-  );
+  expect(drawn(values).join(' ')).toBe('10, 20,4 30,4 35, 40,0 45,0 55,2 60,2 80, 100,');
   expect(unknownPeriods(axis, values)).toEqual([
     { from: 0, to: 20 },
     { from: 30, to: 40 },
@@ -19,32 +19,36 @@ it('draws nothing where a value is unknown, and hatches exactly the rest', () =>
   expect(unknownPeriods(axis, [])).toEqual([{ from: 0, to: 100 }]);
 });
 
-it('stacks the first layer on top, and on what is known of the others', () => {
-  expect(
-    stacked([
-      [1, 1, null],
-      [5, null, 5],
-    ]),
-  ).toEqual([
-    { lower: [5, 0, 5], upper: [6, 1, null] },
-    { lower: [], upper: [5, null, 5] },
+it('neither interrupts nor bends a line where another one ends', () => {
+  expect(drawn([2, 4, 6, 8], [1, 1, null, null]).slice(3, 6)).toEqual([
+    [35, 4, 1],
+    [40, 5, 1],
+    [45, 6, null],
   ]);
+});
+
+it('draws nothing beyond the axis', () => {
+  const rows = rowsOf({ ...axis, from: 34, to: 44 }, [[1, 2, 3, 4]]);
+  expect(rows.map(({ at, values }) => [at, ...values]).join(' ')).toBe('34,2 37,2 42,3 44,3');
 });
 
 describe('the scale', () => {
   it('has round values in the unit of its base', () => {
-    expect(scaleOf(820, 1000, 2).ticks).toEqual([300, 600]);
-    expect(scaleOf(3 * 1024 ** 3, 1024, 1).ticks).toEqual([2 * 1024 ** 3]);
-    expect(scaleOf(0, 1000, 2).ticks).toEqual([1]);
+    expect(scaleOf(820, 1000, 3)).toEqual([0, 300, 600, 900]);
+    expect(scaleOf(3 * 1024 ** 3, 1024, 2)).toEqual([0, 2 * 1024 ** 3, 4 * 1024 ** 3]);
+    expect(scaleOf(1800, 1024, 2)).toEqual([0, 1024, 2048]);
+    expect(scaleOf(1400, 1024, 4)).toEqual([0, 512, 1024, 1536]);
+    expect(scaleOf(0, 1000, 5)).toEqual([0, 1, 2]);
   });
 
-  test.prop([fc.double({ min: 0, max: 1e15, noNaN: true }), fc.constantFrom(1000, 1024), fc.constantFrom(1, 2)])(
-    'has room for the peak, and at least one line',
-    (peak, base, lines) => {
-      const { top, ticks } = scaleOf(peak, base, lines);
-      expect(top).toBeGreaterThan(peak);
-      expect(ticks.length).toBeGreaterThan(0);
-      expect(Math.max(...ticks)).toBeLessThanOrEqual(top);
+  test.prop([fc.double({ min: 0, max: 1e15, noNaN: true }), fc.constantFrom(1000, 1024), fc.constantFrom(2, 3, 5)])(
+    'has room for the peak, and at least three whole labels',
+    (peak, base, room) => {
+      const ticks = scaleOf(peak, base, room);
+      expect(ticks.at(-1)).toBeGreaterThanOrEqual(peak);
+      expect(ticks.length).toBeGreaterThanOrEqual(3);
+      expect(ticks.length).toBeLessThanOrEqual(room + 1);
+      expect(ticks.filter((tick) => !Number.isInteger(tick))).toEqual([]);
     },
   );
 });

@@ -1,79 +1,86 @@
 import type { Period } from '#lib/period.ts';
 import { formatClock, formatDay, formatMinute, fromWallTime, toWallTime } from '#text/locale.ts';
-import { shareOf, type Points, type TimeAxis } from './chart.ts';
+import type { Points, TimeAxis } from './chart.ts';
 
-/** Paths are drawn in a square of this size, which is then stretched to fit. */
-export const drawingSize = 1000;
-
-/** The ranges of indexes, with an exclusive end, in which `isInside` holds. */
-function runsOf(count: number, isInside: (index: number) => boolean): readonly (readonly [number, number])[] {
-  const runs: [number, number][] = [];
-  for (let index = 0; index < count; index += 1) {
-    if (!isInside(index)) continue;
-    const last = runs.at(-1);
-    if (last?.[1] === index) last[1] += 1;
-    else runs.push([index, index + 1]);
-  }
-  return runs;
+/** The edges of `count` points at equal distances. */
+export function evenEdges(first: number, step: number, count: number): readonly number[] {
+  return Array.from({ length: count + 1 }, (_, index) => first + index * step);
 }
 
-/**
- * The line along `upper` and the area down to `lower`, with `top` at the upper edge. Both are interrupted where a value
- * is unknown, and cover the whole step of each known one.
- */
-export function areaPaths(axis: TimeAxis, upper: Points, lower: Points, top: number) {
-  const x = (index: number) => (shareOf(axis, axis.first + index * axis.step) * drawingSize).toFixed(1);
-  const y = (value: number | null | undefined) => ((1 - (value ?? 0) / top) * drawingSize).toFixed(1);
-  const edge = (values: Points, [start, end]: readonly [number, number]) => [
-    `${x(start)} ${y(values[start])}`,
-    ...Array.from({ length: end - start }, (_, index) => `${x(start + index + 0.5)} ${y(values[start + index])}`),
-    `${x(end)} ${y(values[end - 1])}`,
-  ];
-  const runs = runsOf(upper.length, (index) => upper[index] !== null);
-  return {
-    line: runs.map((run) => `M${edge(upper, run).join('L')}`).join(''),
-    area: runs.map((run) => `M${[...edge(upper, run), ...edge(lower, run).reverse()].join('L')}Z`).join(''),
-  };
+/** The point at a time. The time before the first point is at -1, and that after the last is one more point. */
+export function indexAt({ from, to, edges }: TimeAxis, at: number): number {
+  const within = Math.min(Math.max(at, from), to - 1);
+  return edges.findLastIndex((edge) => edge <= within);
+}
+
+/** The part of the axis that a point stands for. */
+export function spanOf({ from, to, edges }: TimeAxis, index: number): Period {
+  return { from: Math.max(edges[index] ?? from, from), to: Math.min(edges[index + 1] ?? to, to) };
+}
+
+function indexesOf(axis: TimeAxis): readonly number[] {
+  const first = indexAt(axis, axis.from);
+  return Array.from({ length: indexAt(axis, axis.to) - first + 1 }, (_, index) => first + index);
 }
 
 /** The times on the axis for which there is no value, also before the first point and after the last. */
 export function unknownPeriods(axis: TimeAxis, values: Points): readonly Period[] {
-  const timeOf = (index: number) => axis.first + index * axis.step;
-  const known = runsOf(values.length, (index) => values[index] !== null);
-  const ends = [axis.from, ...known.map(([, end]) => timeOf(end))];
-  const starts = [...known.map(([start]) => timeOf(start)), axis.to];
-  return ends
-    .map((from, index) => ({ from: Math.max(from, axis.from), to: Math.min(starts[index] ?? axis.to, axis.to) }))
-    .filter(({ from, to }) => from < to);
+  const periods: { from: number; to: number }[] = [];
+  for (const index of indexesOf(axis)) {
+    if (values[index] != null) continue;
+    const [last, span] = [periods.at(-1), spanOf(axis, index)];
+    if (last?.to === span.from) last.to = span.to;
+    else periods.push({ ...span });
+  }
+  return periods;
 }
 
-/** Each layer's lower and upper edge. The first layer is on top. */
-export function stacked(layers: readonly Points[]): readonly { readonly lower: Points; readonly upper: Points }[] {
-  let floor: readonly number[] = [];
-  return layers
-    .toReversed()
-    .map((values) => {
-      const lower = floor;
-      floor = values.map((value, index) => (lower[index] ?? 0) + (value ?? 0));
-      return { lower, upper: floor.map((sum, index) => (values[index] === null ? null : sum)) };
-    })
-    .reverse();
+/** What the chart library draws: each layer's value at a time. */
+export interface ChartRow {
+  readonly at: number;
+  readonly values: Points;
+}
+
+/** Each line covers the whole step of every known point, and nothing of an unknown one. */
+export function rowsOf(axis: TimeAxis, layers: readonly Points[]): readonly ChartRow[] {
+  const rows: ChartRow[] = [];
+  let before: Points = [];
+  for (const index of indexesOf(axis)) {
+    const { from, to } = spanOf(axis, index);
+    const values = layers.map((points) => points[index] ?? null);
+    const pairs = values.map((next, layer) => [before[layer] ?? null, next] as const);
+    if (pairs.some(([last, next]) => (last === null) !== (next === null))) {
+      const between = pairs.map(([last, next]) =>
+        last === null || next === null ? (last ?? next) : (last + next) / 2,
+      );
+      rows.push({ at: from, values: between });
+    }
+    rows.push({ at: (from + to) / 2, values });
+    before = values;
+  }
+  rows.push({ at: axis.to, values: before });
+  const isLike = ({ values }: ChartRow, other?: ChartRow) =>
+    values.every((value, layer) => value === other?.values[layer]);
+  // The library's work grows with the rows, and a flat stretch needs only its ends.
+  return rows.filter((row, index) => !isLike(row, rows[index - 1]) || !isLike(row, rows[index + 1]));
 }
 
 export function highest(values: Points): number {
   return values.reduce<number>((peak, value) => Math.max(peak, value ?? 0), 0);
 }
 
-/** The value at the upper edge, and up to `lines` round values that leave room for their labels. None is a fraction. */
-export function scaleOf(peak: number, base: number, lines: number): { top: number; ticks: readonly number[] } {
-  const highestTick = Math.max(peak, 1);
-  const unit = base ** Math.floor(Math.log(highestTick) / Math.log(base) + 1e-9);
-  const least = highestTick / (lines + 1) / unit;
-  const magnitude = 10 ** Math.floor(Math.log10(least));
-  const round = [1, 2, 3, 5].find((factor) => factor * magnitude > least) ?? 10;
-  const step = Math.max(1, Math.round(round * magnitude * unit));
-  const ticks = Array.from({ length: lines }, (_, index) => (index + 1) * step);
-  return { top: highestTick * 1.25, ticks: ticks.filter((tick) => tick <= highestTick) };
+/** Round whole values from 0 to the peak or above, with at least two steps and at most `room`. */
+export function scaleOf(peak: number, base: number, room: number): readonly number[] {
+  const top = Math.max(peak, 2);
+  const least = Math.max(top / room, 1);
+  const unit = base ** Math.floor(Math.log(least) / Math.log(base) + 1e-9);
+  const magnitude = unit * 10 ** Math.floor(Math.log10(least / unit) + 1e-9);
+  const round = ([1, 2, 3, 5].find((factor) => factor * magnitude >= least) ?? 10) * magnitude;
+  // Where the scale reaches the next unit, its steps are halves and quarters of that.
+  const next = base * unit;
+  const reachesNext = base !== 1000 && Math.ceil(top / round) * round >= 1000 * unit;
+  const step = reachesNext ? ([next / 4, next / 2].find((part) => part >= least) ?? next) : round;
+  return evenEdges(0, step, Math.max(2, Math.ceil(top / step)));
 }
 
 const second = 1000;

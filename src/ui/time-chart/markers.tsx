@@ -43,14 +43,3 @@ export function MarkerLinks({ axis, groups }: MarkersProps) {
     );
   });
 }
-
-/** The same markers as lines through one lane. */
-export function MarkerLines({ axis, groups }: MarkersProps) {
-  return groups.map(({ lead }) => (
-    <span
-      key={lead.id}
-      className={clsx('absolute inset-y-0 border-l border-dotted', lead.tone === null ? 'text-text-3' : inkOf(lead))}
-      style={{ left: percent(shareOf(axis, lead.at)) }}
-    />
-  ));
-}

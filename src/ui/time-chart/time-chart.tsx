@@ -4,7 +4,7 @@ import type { Period } from '#lib/period.ts';
 import { joinFacts, withLabel } from '#text/locale.ts';
 import { useWidth } from '#ui/use-width.ts';
 import { percent, shareOf, type Lane, type Marker, type TimeAxis } from './chart.ts';
-import { formatOnAxis, tickText, timeTicks } from './geometry.ts';
+import { formatOnAxis, indexAt, spanOf } from './geometry.ts';
 import { LaneRow, readingsOf, rowClass } from './lane.tsx';
 import { groupMarkers } from './marker-groups.ts';
 import { MarkerLinks } from './markers.tsx';
@@ -15,39 +15,39 @@ export interface TimeChartProps {
   readonly label: string;
   readonly axis: TimeAxis;
   readonly lanes: readonly Lane[];
-  readonly markers: readonly Marker[];
+  readonly markers?: readonly Marker[];
   /** Shaded in all lanes. */
-  readonly bands: readonly Period[];
+  readonly bands?: readonly Period[];
+  /** The page has more urgent work than to load the chart library. */
+  readonly isHeldBack?: boolean;
   /** A period was dragged. */
   readonly onPeriod: (period: Period) => void;
 }
 
-/** In px. */
-const tickRoom = 110;
+const none: readonly never[] = [];
 
 /** Charts on one time axis, with shared markers and a shared cross-hair. Must be inside a `@container`. */
-export function TimeChart({ label, axis, lanes, markers, bands, onPeriod }: TimeChartProps) {
+export function TimeChart({ label, axis, lanes, markers, bands = none, isHeldBack = false, onPeriod }: TimeChartProps) {
   const track = useRef<HTMLDivElement>(null);
   const width = useWidth(track);
   const drag = useDrag(axis, () => track.current?.getBoundingClientRect(), onPeriod);
-  const groups = useMemo(() => groupMarkers(markers, axis, width), [markers, axis, width]);
+  const groups = useMemo(() => (markers ? groupMarkers(markers, axis, width) : none), [markers, axis, width]);
   // A time, not an index, so that it stays with its point while the chart moves on.
   const [pointed, setPointed] = useState<number | null>(null);
-  const indexAt = (at: number) => Math.floor((Math.min(Math.max(at, axis.from), axis.to - 1) - axis.first) / axis.step);
-  const timeOf = (index: number) => axis.first + index * axis.step;
-  const cursor = pointed === null ? null : indexAt(pointed);
-  const read = cursor ?? indexAt(axis.to);
+  const [first, last, read] = [indexAt(axis, axis.from), indexAt(axis, axis.to), indexAt(axis, pointed ?? axis.to)];
+  const span = spanOf(axis, read);
 
   const point = ({ clientX }: PointerEvent) => {
     const box = track.current?.getBoundingClientRect();
     const share = box === undefined ? NaN : (clientX - box.left) / box.width;
-    setPointed(share >= 0 && share <= 1 ? timeOf(indexAt(axis.from + share * (axis.to - axis.from))) : null);
+    const index = indexAt(axis, axis.from + share * (axis.to - axis.from));
+    setPointed(share >= 0 && share <= 1 ? spanOf(axis, index).from : null);
   };
   const move = (event: KeyboardEvent) => {
     const steps = keySteps[event.key];
     if (steps === undefined) return;
     event.preventDefault();
-    setPointed(timeOf(indexAt(timeOf(read + steps))));
+    setPointed(spanOf(axis, Math.min(Math.max(read + steps, first), last)).from);
   };
 
   return (
@@ -59,35 +59,50 @@ export function TimeChart({ label, axis, lanes, markers, bands, onPeriod }: Time
       // A finger leaves as soon as it is lifted, which is when the values can be read.
       onPointerLeave={({ pointerType }) => pointerType !== 'touch' && setPointed(null)}
     >
-      <div className={clsx(rowClass, 'h-7 border-b', groups.length > 0 ? 'border-line' : 'border-transparent')}>
-        <div data-plot="" className="relative">
-          <MarkerLinks axis={axis} groups={groups} />
+      {markers && (
+        <div className={clsx(rowClass, 'h-7')}>
+          <div className="relative col-start-2">
+            <MarkerLinks axis={axis} groups={groups} />
+          </div>
         </div>
-      </div>
+      )}
       {lanes.map((lane) => (
-        <LaneRow key={lane.id} lane={lane} axis={axis} markers={groups} bands={bands} cursor={cursor} />
+        <LaneRow
+          key={lane.id}
+          {...{ lane, axis, bands, isHeldBack }}
+          markers={groups}
+          cursor={pointed === null ? null : read}
+          hasTimes={lane === lanes.at(-1)}
+        />
       ))}
       {drag.selection}
-      <div className={rowClass}>
+      <div className={clsx(rowClass, '-mt-6')}>
         <div
           ref={track}
-          data-plot=""
           role="slider"
           tabIndex={0}
           aria-label={label}
-          aria-valuemin={indexAt(axis.from)}
-          aria-valuemax={indexAt(axis.to)}
+          aria-valuemin={first}
+          aria-valuemax={last}
           aria-valuenow={read}
           aria-valuetext={joinFacts([
-            formatOnAxis(axis, timeOf(read)),
+            formatOnAxis(axis, span.from),
             ...lanes.map((lane) => withLabel(lane.title, readingsOf(lane, read).join(', '))),
           ])}
           onKeyDown={move}
           onFocus={() => setPointed((at) => at ?? axis.to)}
           onBlur={() => setPointed(null)}
-          className="type-label relative h-6.5 focus-visible:focus-ring-inset"
+          className="type-small relative col-start-2 h-6 focus-visible:focus-ring-inset"
         >
-          <TimeLabels axis={axis} width={width} cursor={cursor} />
+          {pointed !== null && (
+            <span
+              data-testid="chart-time"
+              className="absolute top-0.5 -translate-x-1/2 rounded-control bg-text px-1.5 py-px whitespace-nowrap text-canvas"
+              style={{ left: `max(${percent(shareOf(axis, (span.from + span.to) / 2))}, 1.5rem)` }}
+            >
+              {formatOnAxis(axis, span.from)}
+            </span>
+          )}
         </div>
       </div>
     </div>
@@ -102,33 +117,3 @@ const keySteps: Readonly<Record<string, number>> = {
   Home: -Infinity,
   End: Infinity,
 };
-
-function TimeLabels({ axis, width, cursor }: { axis: TimeAxis; width: number; cursor: number | null }) {
-  const { times, hasSeconds } = timeTicks(axis, Math.max(3, Math.min(width / tickRoom, 12)));
-  const pointed = cursor === null ? null : shareOf(axis, axis.first + (cursor + 0.5) * axis.step);
-  const isClear = (share: number) => share * width > 20 && (pointed === null || Math.abs(share - pointed) * width > 64);
-  return (
-    <>
-      {times
-        .filter((at) => isClear(shareOf(axis, at)))
-        .map((at) => (
-          <span
-            key={at}
-            className="absolute top-1.25 -translate-x-1/2 whitespace-nowrap text-text-3"
-            style={{ left: percent(shareOf(axis, at)) }}
-          >
-            {tickText(at, hasSeconds)}
-          </span>
-        ))}
-      {pointed !== null && (
-        <span
-          data-testid="chart-time"
-          className="absolute top-1 -translate-x-1/2 rounded-control bg-text px-1.5 py-px whitespace-nowrap text-canvas"
-          style={{ left: `max(${percent(pointed)}, 1.5rem)` }}
-        >
-          {formatOnAxis(axis, axis.first + (cursor ?? 0) * axis.step)}
-        </span>
-      )}
-    </>
-  );
-}

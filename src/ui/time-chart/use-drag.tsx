@@ -29,7 +29,7 @@ export function useDrag(
       const isOnLink = event.target instanceof Element && event.target.closest('a') !== null;
       if (!plot || event.pointerType === 'touch' || event.button !== 0 || isOnLink || !(start >= 0 && start <= 1))
         return;
-      // The chart would take the focus, and show its keyboard cursor.
+      // The time axis would take the focus, and keep its cross-hair.
       event.preventDefault();
       event.currentTarget.setPointerCapture(event.pointerId);
       setDrag({

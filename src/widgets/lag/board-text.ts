@@ -1,5 +1,6 @@
 import type { LagBoard, LagRow } from '#domain/cluster/lag/lag-model.ts';
 import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import { literal } from '#text/literal.ts';
 import { formatMoment, joinSentences } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';
 import type { Translate } from '#ui/translate.ts';
@@ -19,9 +20,12 @@ export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark
   return { mark: worst.mark, text: joinSentences([knownLag, unknownLag]) };
 }
 
+export type LineNaming = 'replica' | 'server' | 'none';
+
 /** "ORDERS on n3". */
-export function replicaLabel(t: Translate, row: Pick<LagRow, 'name' | 'server'>): string {
-  return t('lag:board.replica', namesOf(row));
+export function lineLabel(t: Translate, row: Pick<LagRow, 'name' | 'server'>, namedBy: LineNaming): string {
+  if (namedBy === 'none') return t('lag:history.worstKnown');
+  return namedBy === 'server' ? literal(row.server) : t('lag:board.replica', namesOf(row));
 }
 
 function namesOf({ name, server }: Pick<LagRow, 'name' | 'server'>) {

@@ -1,4 +1,11 @@
-import type { Trend, TrendKind, TrendMetric } from '#domain/cluster/trends/trend.ts';
+import type { ServerName } from '#domain/base/ids.ts';
+import {
+  asOfItsEnd,
+  type TimeRange,
+  type Trend,
+  type TrendKind,
+  type TrendMetric,
+} from '#domain/cluster/trends/trend.ts';
 import {
   formatBytes,
   formatBytesParts,
@@ -11,9 +18,12 @@ import {
 } from '#text/format.ts';
 import { literal } from '#text/literal.ts';
 import { formatNumber } from '#text/locale.ts';
-import { seriesShades, type Lane, type Layer, type Shade } from '#ui/time-chart/chart.ts';
+import { seriesShades, type Lane, type Layer, type Shade, type TimeAxis } from '#ui/time-chart/chart.ts';
+import { evenEdges, unknownPeriods } from '#ui/time-chart/geometry.ts';
 import type { Translate } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
+import { seriesStyle } from './series-style.ts';
+import { shownPeriod } from './trend-axis.ts';
 
 type Unit = Pick<Lane, 'base' | 'format' | 'formatScale'>;
 
@@ -26,7 +36,7 @@ const trimmed = ({ value, unit, exact }: FormattedValue) =>
 const countScale = (value: number) => trimmed(formatCountParts(value));
 const formatPercent = (value: number | null) => (value === null ? unknownText : `${formatNumber(Math.round(value))}%`);
 
-const units = {
+export const units = {
   rate: { base: 1000, format: (value) => joinValueAndUnit(formatRateParts(value, '')), formatScale: countScale },
   count: { base: 1000, format: (value) => joinValueAndUnit(formatTallyParts(rounded(value))), formatScale: countScale },
   bytes: {
@@ -37,8 +47,51 @@ const units = {
   percent: { base: 1000, format: formatPercent, formatScale: formatPercent },
 } as const satisfies Record<string, Unit>;
 
-/** The charts of one subject, top to bottom. */
-export function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend): readonly Lane[] {
+/** Charts on their axis. */
+interface Charts {
+  readonly axis: TimeAxis;
+  readonly lanes: readonly Lane[];
+}
+
+/** The charts of one subject, on an axis that goes no further than `to`. */
+export function chartsOf(t: Translate, kind: TrendKind, trend: Trend, range: TimeRange, to: number): Charts {
+  const count = trend.lines.rate?.values.length ?? 0;
+  const axis = { ...shownPeriod(range, { from: trend.from, to }), edges: evenEdges(trend.from, trend.step, count) };
+  const isPast = typeof range !== 'string' && range.to < trend.asOf;
+  return { axis, lanes: lanesOf(t, kind, isPast ? asOfItsEnd(trend) : trend, axis) };
+}
+
+/** The charts of several servers in one, with a line for each. Their histories may differ in start and step. */
+export function comparedLanes(
+  t: Translate,
+  trends: ReadonlyMap<ServerName, Trend>,
+  range: TimeRange,
+  to: number,
+): Charts {
+  const servers = [...trends.keys()];
+  const charts = [...trends.values()].map((trend) => chartsOf(t, 'server', trend, range, to));
+  const edges = [...new Set(charts.flatMap(({ axis }) => axis.edges))].sort((a, b) => a - b);
+  const axis = { ...shownPeriod(range, { from: edges[0] ?? to, to }), edges };
+  const lanes = (charts[0]?.lanes ?? []).map((lane, place): Lane => {
+    const layers = [...trends].map(([server, { from, step }], index): Layer => {
+      const { values = [], latest = null } = charts[index]?.lanes[place]?.layers[0] ?? {};
+      return {
+        id: server,
+        label: literal(server),
+        name: <Name text={server} among="server" />,
+        ...seriesStyle(servers, index, servers),
+        values: edges.slice(0, -1).map((at) => values[Math.floor((at - from) / step)] ?? null),
+        latest,
+      };
+    });
+    const known = edges.map((_, point) => (layers.some(({ values }) => values[point] != null) ? 0 : null));
+    return { ...lane, layers, gaps: unknownPeriods(axis, known), isCompared: true, isMain: true };
+  });
+  return { axis, lanes };
+}
+
+/** Top to bottom. */
+function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend, axis: TimeAxis): readonly Lane[] {
   const layer = (metric: TrendMetric, label: string, shade: Shade = 'quantity'): Layer => ({
     id: metric,
     label,
@@ -49,7 +102,7 @@ export function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend)
     id: metric,
     title: t(`trends:lane.${metric}`),
     layers: [layer(metric, label)],
-    total: lines[metric]?.values ?? [],
+    gaps: unknownPeriods(axis, lines[metric]?.values ?? []),
     isMain: metric === 'rate',
     ...unit,
   });

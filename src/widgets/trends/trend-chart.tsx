@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import { asOfItsEnd, trendSpans, type TimeRange, type Trend } from '#domain/cluster/trends/trend.ts';
+import { trendSpans, type TimeRange, type Trend } from '#domain/cluster/trends/trend.ts';
 import { formatDuration } from '#text/format.ts';
 import { joinFacts, withLabel } from '#text/locale.ts';
 import { NameScope, type NameReaders } from '#ui/names/name-scope.tsx';
@@ -7,53 +7,38 @@ import { Panel } from '#ui/panel.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { TimeChart } from '#ui/time-chart/time-chart.tsx';
 import { useTranslation } from '#ui/translate.ts';
-import { useNow } from '#ui/use-now.ts';
 import { formatWhen } from '#widgets/days.tsx';
 import { forecastBasis, forecastText } from './forecast-text.ts';
-import { lanesOf } from './lanes.tsx';
+import { chartsOf } from './lanes.tsx';
 import { LatestIncident } from './latest-incident.tsx';
 import { bandsOf, markersOf, type MarkerSources } from './markers.tsx';
 import { RangeSwitch, type RangeSwitchProps } from './range-switch.tsx';
+import { useAxisEnd } from './trend-axis.ts';
 
 export interface TrendChartProps extends MarkerSources {
   /** `null`: still loading. */
   readonly trend: Trend | null;
+  /** The streams are still being read, which comes before the charts. */
+  readonly isReading: boolean;
   readonly range: TimeRange;
   readonly onRange: (range: TimeRange | null) => void;
 }
-
-/** Without a sample for this long, the axis moves on by itself and leaves a gap (ms). */
-const overdue = 3 * trendSpans.minutes.step;
-
-/** The axis starts with the first sample, but is never shorter than this (ms). */
-const minLength = 60_000;
 
 const shareNames: NameReaders<Trend['shares'][number]> = { consumer: ({ name }) => name };
 
 /** The charts of one subject on one time axis. */
 export function TrendChart(props: TrendChartProps) {
   const { t } = useTranslation();
-  const now = useNow();
-  const asOf = props.trend?.asOf ?? 0;
-  const { step } = trendSpans.minutes;
+  const to = useAxisEnd(props.trend?.asOf ?? 0);
   if (props.trend === null) return <Skeleton label={t('model:loading')} lines={9} className="p-3" />;
-  return (
-    <Chart {...props} trend={props.trend} to={Math.floor((now - asOf > overdue ? now : asOf) / step + 1) * step} />
-  );
+  return <Chart {...props} trend={props.trend} to={to} />;
 }
 
 const Chart = memo(function Chart(props: TrendChartProps & { readonly trend: Trend; readonly to: number }) {
   const { t } = useTranslation();
   const { trend, range, onRange, to, kind, path, activity, incidents, activityPath, hrefOf } = props;
   const end = typeof range === 'string' ? Infinity : range.to;
-  const axis = useMemo(() => {
-    const { from: first, step } = trend;
-    if (typeof range !== 'string')
-      return { from: range.from, to: to > range.from ? Math.min(range.to, to) : range.to, first, step };
-    const start = Math.max(trend.from, to - trendSpans[range].length);
-    return { from: Math.min(start, to - minLength), to, first, step };
-  }, [trend, range, to]);
-  const lanes = useMemo(() => lanesOf(t, kind, end < trend.asOf ? asOfItsEnd(trend) : trend), [t, kind, trend, end]);
+  const { axis, lanes } = useMemo(() => chartsOf(t, kind, trend, range, to), [t, kind, trend, range, to]);
   const markers = useMemo(
     () => markersOf(t, { kind, path, activity, incidents, activityPath, hrefOf }).filter(({ at }) => at <= end),
     [t, kind, path, activity, incidents, activityPath, hrefOf, end],
@@ -67,6 +52,7 @@ const Chart = memo(function Chart(props: TrendChartProps & { readonly trend: Tre
         lanes={lanes}
         markers={markers}
         bands={bands}
+        isHeldBack={props.isReading}
         onPeriod={onRange}
       />
     </NameScope>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { valueAt } from '#testing/lag.ts';
 import { fc, test } from '#testing/property.ts';
 import { gap } from './downsample.ts';
-import { peakAndLatest, sampleSeries, type Sample } from './sample.ts';
+import { sampleSeries, type Sample } from './sample.ts';
 
 const series = (...points: readonly (readonly [number, number])[]) => ({
   times: Float64Array.from(points, ([at]) => at),
@@ -47,15 +47,6 @@ describe('sampled series', () => {
 
   it('start with the value from before the window', () => {
     expect(first(sampleSeries([series([-500, 3], [-400, 8])], window))[0]).toEqual([0, 8]);
-  });
-
-  it('give the maximum and latest value of a series', () => {
-    const samples = sampleSeries([series([0, 4], [33, 90], [60, 2]), series([0, 4], [95, gap]), series()], window);
-    expect([0, 1, 2].map((index) => peakAndLatest(samples, index))).toEqual([
-      { peak: 90, now: 2 },
-      { peak: 4, now: null },
-      { peak: null, now: null },
-    ]);
   });
 
   const points = fc

@@ -82,12 +82,3 @@ export function stepsOf(
   }
   return steps;
 }
-
-/** The highest and the latest sampled value of a series; `null` if there is none. */
-export function peakAndLatest(
-  samples: readonly Sample[],
-  index: number,
-): { readonly peak: number | null; readonly now: number | null } {
-  const known = samples.flatMap(({ values }) => values[index] ?? []);
-  return { peak: known.length === 0 ? null : Math.max(...known), now: samples.at(-1)?.values[index] ?? null };
-}

@@ -20,7 +20,6 @@ export function storageForecast(
   const day = windowOf(history, 'server', 'day');
   const count = Math.min(day.count, Math.ceil(lookBack.most / day.step));
   const window = { sources: day.sources, from: day.from + (day.count - count) * day.step, step: day.step, count };
-  let growing: ReadonlyMap<ServerName, GrowingStreams> | undefined;
   let forecast: StorageForecast | null = null;
   for (const { name, totals, presence } of servers) {
     if (totals === null || totals.maxStorage === 'unlimited' || presence.kind !== 'answering') continue;
@@ -31,9 +30,8 @@ export function storageForecast(
       forecast ??= { kind: 'steady', observed };
       continue;
     }
-    growing ??= growingStreams(history, streams);
     const free = Math.max(0, approximate(totals.maxStorage) - approximate(totals.storage));
-    const left = timeToFill(free, perMs, growing.get(name) ?? noStreams());
+    const left = timeToFill(free, perMs, growingStreams(history, streams).get(name) ?? noStreams());
     if (left < (forecast?.kind === 'full' ? forecast.in : Infinity))
       forecast = { kind: 'full', observed, server: name, in: left };
     else if (forecast?.kind !== 'full') forecast = { kind: 'bounded', observed };
@@ -73,7 +71,12 @@ function timeToFill(free: number, growth: number, { bounded, room, unbounded }: 
   return Math.max(free / growth, (free - room) / lasting);
 }
 
+/** Several servers may be asked for after one sample. */
+const lastGrowing = new WeakMap<TrendHistory, readonly [version: number, ReadonlyMap<ServerName, GrowingStreams>]>();
+
 function growingStreams(history: TrendHistory, streams: Iterable<StreamModel>) {
+  const [version, known] = lastGrowing.get(history) ?? [];
+  if (known && version === history.version) return known;
   const recent = windowOf(history, 'stream', 'minutes');
   const servers = new Map<ServerName, GrowingStreams>();
   for (const stream of streams) {
@@ -89,6 +92,7 @@ function growingStreams(history: TrendHistory, streams: Iterable<StreamModel>) {
       sums[Number.isFinite(room) ? 'bounded' : 'unbounded'] += growth;
     }
   }
+  lastGrowing.set(history, [history.version, servers]);
   return servers;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StreamKey } from '#domain/base/ids.ts';
-import { aCluster, peerRow, type TestCluster } from '#testing/builders.ts';
+import { aCluster, at, peerRow, type TestCluster } from '#testing/builders.ts';
 import { pairsOf } from '#testing/lag.ts';
 import { Replay } from '#testing/replay.ts';
 import { LagView } from './module.ts';
@@ -62,6 +62,19 @@ describe('the lag view', () => {
       all((index) => (index === 0 ? 0 : index)),
     );
     expect([...view.series(model(), undefined).values()].map(({ name }) => name)).toEqual(['A', 'G', 'F', 'E', 'D']);
+  });
+
+  it('has one flat history while no replica has lagged', () => {
+    const { view, model } = started(stream(stream(three, 'A', 0), 'B', 0));
+    const values = [...view.series(model(), undefined).values()].map((one) => [...one.values]);
+    expect(values).toEqual([[0]]);
+  });
+
+  it('shows a lag that ended more than an hour ago, which the board no longer lists', () => {
+    const { view, model } = started(stream(three, 'A', 40), stream(three, 'A', 0));
+    const later = { ...model(), now: at(2 * 3_600_000) };
+    expect(view.board(later).rows).toEqual([]);
+    expect([...view.series(later, undefined).values()].map((one) => [...one.values])).toEqual([[40, 0]]);
   });
 
   it('has no history for an R1 stream or an unknown stream', () => {

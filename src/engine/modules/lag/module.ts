@@ -68,13 +68,24 @@ export class LagView {
     return rows;
   }
 
+  /** If no replica has lagged, one of them stands for all: its history says when Conclave was looking. */
   #worst(model: ClusterModel): readonly (readonly [StreamModel, ServerName])[] {
-    const rows = this.board(model).rows.filter(({ kept }) => kept);
-    const worst = rows.toSorted((a, b) => weightOf(b) - weightOf(a));
-    return worst.slice(0, maxChartedReplicas).flatMap(({ stream, server }) => {
+    const weighed = [
+      ...this.board(model).rows.flatMap((row) => (row.kept ? { ...row, weight: weightOf(row) } : [])),
+      // The board forgets a replica an hour after it has caught up.
+      ...this.history.store
+        .all()
+        .flatMap((one) => (one.series.peak.value > 0 ? { ...one, weight: one.series.peak.value } : [])),
+    ];
+    const worst = new Map<string, readonly [StreamModel, ServerName]>();
+    for (const { stream, server } of weighed.sort((a, b) => b.weight - a.weight)) {
       const row = model.streams.get(stream);
-      return row ? [[row, server] as const] : [];
-    });
+      if (row && worst.size < maxChartedReplicas) worst.set(`${stream}\n${server}`, [row, server]);
+    }
+    if (worst.size > 0) return [...worst.values()];
+    const all = [...model.streams.values()].flatMap(replicasOf);
+    const unbroken = all.find(([{ key }, server]) => this.history.of(key, server) === undefined);
+    return unbroken ? [unbroken] : all.slice(0, 1);
   }
 
   /** Returns the same object while nothing has changed. */

@@ -1,8 +1,12 @@
+import { useMemo } from 'react';
+import type { Trend } from '#domain/cluster/trends/trend.ts';
 import { joinFacts } from '#text/locale.ts';
 import { highest } from '#ui/time-chart/geometry.ts';
-import { Sparkline } from '#ui/time-chart/sparkline.tsx';
+import { LazyPlot } from '#ui/time-chart/lazy-plot.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
+import { chartsOf } from '#widgets/trends/lanes.tsx';
+import { useAxisEnd } from '#widgets/trends/trend-axis.ts';
 import { formatRate, formatRateAmount } from '#pages/wall/format-rate.ts';
 import { PagedList } from '#pages/wall/paged-list.tsx';
 import { WallRow } from '#pages/wall/wall-row.tsx';
@@ -24,7 +28,7 @@ export function ThroughputPage() {
       detail={joinFacts([period, peak > 0 ? t('overview:tile.peak', { rate: formatRateAmount(peak) }) : ''])}
     >
       <div className="flex min-h-0 flex-1 gap-8 portrait:flex-col">
-        <Sparkline values={values} className="wall-chart flex-1" />
+        {trend === null ? <div className="flex-1" /> : <RateChart trend={trend} />}
         <PagedList
           className="portrait:flex-1 landscape:w-[min(15em,42%)]"
           rows={shares.map((share) => (
@@ -41,4 +45,13 @@ export function ThroughputPage() {
       </div>
     </PageLayout>
   );
+}
+
+function RateChart({ trend }: { readonly trend: Trend }) {
+  const { t } = useTranslation();
+  const to = useAxisEnd(trend.asOf);
+  // The list beside it has no colours, so the chart is not split by account.
+  const { axis, lanes } = useMemo(() => chartsOf(t, 'cluster', { ...trend, shares: [] }, 'hour', to), [t, trend, to]);
+  const [rate] = lanes;
+  return rate && <LazyPlot lane={rate} axis={axis} hasTimes className="flex-1" />;
 }

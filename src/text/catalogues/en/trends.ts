@@ -2,6 +2,7 @@
 export default {
   title: 'History',
   axis: 'Time',
+  firstRows: 'the table’s first {{rows}} servers',
   range: {
     weeks: '14 d',
     all: 'All',

@@ -1,6 +1,7 @@
 export default {
   title: '历史',
   axis: '时间',
+  firstRows: '表格中的前 {{rows}} 台服务器',
   range: {
     weeks: '14 天',
     all: '全部',
