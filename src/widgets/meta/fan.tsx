@@ -12,7 +12,7 @@ import { ZoneLabel } from './zone-label.tsx';
 
 /** The minimum and the comfortable width of the text below a circle, in px. */
 const narrow = 94;
-const roomy = 190;
+const roomy = 230;
 /** More would be crowded at any width. */
 const maxFanPeers = 10;
 

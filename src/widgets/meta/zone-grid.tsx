@@ -96,6 +96,7 @@ function ZoneSection({ zone, maxColumns, placed, use }: ZoneSectionProps) {
 function ZonePeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDiagramContext }) {
   const { t } = useTranslation();
   const { short } = usePeerStatusText(peer);
+  const isLeader = peer.role === 'leader';
   return (
     <PeerNode
       peer={peer}
@@ -108,15 +109,8 @@ function ZonePeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDi
         className={clsx('wrap-anywhere', peerMark(peer) === 'unknown' && 'text-text-2')}
       />
       <span className={clsx('type-small flex items-center gap-1 whitespace-nowrap', peerTextClass(peer))}>
-        {peer.role === 'leader' ? (
-          <>
-            <Crown /> {t('model:role.leader')}
-          </>
-        ) : peer.ghost ? (
-          t('meta:ghostShort')
-        ) : (
-          short
-        )}
+        {isLeader && <Crown />}
+        <span>{isLeader ? t('model:role.leader') : peer.ghost ? t('meta:ghostShort') : short}</span>
       </span>
     </PeerNode>
   );
