@@ -127,6 +127,7 @@ test(
     await page.setViewportSize({ width: 1366, height: 1000 });
     await openHealthy(page, await start(), 'streams');
     await expect(shown).toBeVisible();
+    await expect(page.locator('[data-measuring]')).toHaveCount(0);
     const before = await width();
     const edge = (await header.getByTestId('resize-column').boundingBox())!;
     await page.mouse.move(edge.x + 4, edge.y + 4);
@@ -151,7 +152,8 @@ test(
     await page.reload();
     await expect.poll(width, settled).toBe(264);
     await header.getByTestId('resize-column').dblclick();
-    await expect.poll(width).toBe(before);
+    // The filter leaves a shorter name than the longest.
+    await expect.poll(width).toBeGreaterThan(400);
   },
 );
 

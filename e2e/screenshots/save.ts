@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 /** Saves to `.cache/screenshots`, for review, and renews the documentation's picture of that name if it has one. */
 export async function saveScreenshot(page: Page, name: string) {
   await page.evaluate(() => document.fonts.ready);
-  await expect(page.locator('[data-fitting]')).toHaveCount(0);
+  await expect(page.locator('[data-fitting], [data-measuring]')).toHaveCount(0);
   await page.waitForFunction(() =>
     [...document.querySelectorAll('[data-testid="chart-plot"]')].every((plot) => {
       const { top, bottom } = plot.getBoundingClientRect();

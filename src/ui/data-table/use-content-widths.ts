@@ -29,6 +29,7 @@ export function useContentWidths(table: RefObject<HTMLElement | null>): ColumnWi
         hasGrown = true;
       }
       timer = changed.size > 0 ? setTimeout(measure) : undefined;
+      element.toggleAttribute('data-measuring', timer !== undefined);
       if (timer !== undefined || !hasGrown) return;
       hasGrown = false;
       setWidths(new Map(known));
@@ -37,6 +38,7 @@ export function useContentWidths(table: RefObject<HTMLElement | null>): ColumnWi
     const observer = new MutationObserver((records) => {
       for (const line of records.flatMap(linesOf)) changed.add(line);
       timer ??= setTimeout(measure, pause);
+      element.toggleAttribute('data-measuring', true);
     });
     observer.observe(element, { subtree: true, childList: true, characterData: true });
     return () => {
