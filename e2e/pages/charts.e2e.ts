@@ -10,14 +10,14 @@ const lines = (page: Page, id: string) => lane(page, id).locator('.recharts-line
 
 test('the figures do not wait for the chart library, which then draws under the policy', async ({ page, start }) => {
   const errors = await collectErrors(page);
-  const library = Promise.withResolvers<void>();
+  const library = Promise.withResolvers<null>();
   await page.route('**/assets/plot-*.js', (route) => library.promise.then(() => route.continue()));
   await openHealthy(page, await start(demoCluster()), 'servers');
   const memory = lane(page, 'memory');
   await expect(memory.locator('[data-testid="chart-layer"][data-value]')).toHaveCount(5);
   await expect(page.locator('.recharts-wrapper')).toHaveCount(0);
 
-  library.resolve();
+  library.resolve(null);
   await memory.scrollIntoViewIfNeeded();
   await expect(lines(page, 'memory')).toHaveCount(5);
   await expect(memory.locator('.recharts-yAxis-tick-labels text').nth(2)).toHaveText(/^\d+\s.iB$/u);
@@ -39,6 +39,7 @@ test(
     const orders = cluster.streams.get(streamId('ORDERS', 'ORDERS'))!;
     const follower = orders.copies.find((name) => name !== orders.leader && name !== 'n1')!;
     await goTo(page, 'streams/ORDERS/ORDERS/replicas?lag=shown');
+    await expect(page.getByTestId('raft-lane')).toHaveCount(3);
     await page.getByTestId('lag-chart').scrollIntoViewIfNeeded();
     await expect(lines(page, 'lag')).toHaveCount(3);
     nodeOf(cluster, follower).up = false;

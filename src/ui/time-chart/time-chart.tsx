@@ -36,6 +36,9 @@ export function TimeChart({ label, axis, lanes, markers, bands = none, isHeldBac
   const [pointed, setPointed] = useState<number | null>(null);
   const [first, last, read] = [indexAt(axis, axis.from), indexAt(axis, axis.to), indexAt(axis, pointed ?? axis.to)];
   const span = spanOf(axis, read);
+  const middle = (span.from + span.to) / 2;
+  // What lies before the first point or after the last can be long.
+  const time = formatOnAxis(axis, read < 0 || read >= axis.edges.length - 1 ? middle : span.from);
 
   const point = ({ clientX }: PointerEvent) => {
     const box = track.current?.getBoundingClientRect();
@@ -86,7 +89,7 @@ export function TimeChart({ label, axis, lanes, markers, bands = none, isHeldBac
           aria-valuemax={last}
           aria-valuenow={read}
           aria-valuetext={joinFacts([
-            formatOnAxis(axis, span.from),
+            time,
             ...lanes.map((lane) => withLabel(lane.title, readingsOf(lane, read).join(', '))),
           ])}
           onKeyDown={move}
@@ -98,9 +101,9 @@ export function TimeChart({ label, axis, lanes, markers, bands = none, isHeldBac
             <span
               data-testid="chart-time"
               className="absolute top-0.5 -translate-x-1/2 rounded-control bg-text px-1.5 py-px whitespace-nowrap text-canvas"
-              style={{ left: `max(${percent(shareOf(axis, (span.from + span.to) / 2))}, 1.5rem)` }}
+              style={{ left: `max(${percent(shareOf(axis, middle))}, 1.5rem)` }}
             >
-              {formatOnAxis(axis, span.from)}
+              {time}
             </span>
           )}
         </div>
