@@ -2,7 +2,7 @@ import { create, equals } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema, type FileDescriptorProto } from '@bufbuild/protobuf/wkt';
 import { type Result, err, ok } from '#lib/result.ts';
 import { decodeText, hasNul } from '#lib/unicode-text.ts';
-import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set.ts';
+import { storedFiles, isWellKnown, filesInSet, storedText, registryOf } from './descriptor-set.ts';
 import { messagesOf, baseName, linkFiles } from './link-files.ts';
 import { lineNaming, parseProto } from './parse-proto.ts';
 import type { SchemaFault } from './schema-fault.ts';
@@ -31,7 +31,7 @@ export async function addSchemaFiles(
     if (!read.ok) return read;
     for (const { file, ...rest } of read.value) {
       const kept = essentialsOf(file);
-      if (wellKnownFiles.some(({ name }) => name === kept.name)) continue;
+      if (isWellKnown(kept)) continue;
       const isRepeated = added.some((other) => equals(FileDescriptorProtoSchema, other.file, kept));
       if (!isRepeated) added.push({ ...rest, file: kept });
     }

@@ -3,7 +3,6 @@ import {
   fromBinary,
   fromJson,
   toBinary,
-  toJson,
   type DescMessage,
   type FileRegistry,
   type JsonValue,
@@ -14,16 +13,15 @@ import { type Result, err, ok } from '#lib/result.ts';
 import type { SoughtProtobufField } from '#domain/messages/bodies/find-protobuf-field.ts';
 import { wireFields } from '#domain/messages/bodies/protobuf-fields.ts';
 import { storedFiles, registryOf } from './descriptor-set.ts';
-import { shortenFloats } from './floats.ts';
 import { soughtByNames } from './named-search.ts';
 import type { FieldFault } from './numbered-search.ts';
+import { readableJson, standardJson } from './readable-json.ts';
 import { fitOf } from './type-fit.ts';
-import { showUnknownFields, parseApartFromUnknown } from './unknown-fields.ts';
+import { parseApartFromUnknown } from './unknown-fields.ts';
 
-/** `detail`: the library's own words. */
-export type DecodeFault =
-  | { readonly kind: 'unknownType' | 'mismatch' }
-  | { readonly kind: 'notJson'; readonly detail: string };
+export interface DecodeFault {
+  readonly kind: 'unknownType' | 'mismatch';
+}
 
 /** Guessing tries every type, so it is done only with bodies up to this size. */
 const maxGuessedBytes = 64 * 1024;
@@ -62,20 +60,11 @@ export class ProtobufTypes {
     return fitting.sort((a, b) => b.known - a.known || a.unused - b.unused)[0]?.name ?? null;
   }
 
-  decode(name: string, body: Uint8Array, unknown: 'readable' | 'exact' = 'readable'): Result<JsonValue, DecodeFault> {
+  decode(name: string, body: Uint8Array): Result<JsonValue, DecodeFault> {
     const type = this.#registry.getMessage(name);
     if (type === undefined) return err({ kind: 'unknownType' });
-    const fields = wireFields(body);
-    if (fields === null || fitOf(type, fields) === null) return err({ kind: 'mismatch' });
-    try {
-      const message = fromBinary(type, body);
-      const json = toJson(type, message, { registry: this.#registry });
-      shortenFloats(reflect(type, message), json);
-      showUnknownFields(reflect(type, message), json, unknown);
-      return ok(json);
-    } catch (error) {
-      return err({ kind: 'notJson', detail: detailOf(error) });
-    }
+    const json = readableJson(type, body, this.#registry);
+    return json === null ? err({ kind: 'mismatch' }) : ok(json);
   }
 
   /** Fails with the reason, in the library's own words. */
@@ -100,9 +89,10 @@ export class ProtobufTypes {
 
   /** The message as JSON to be edited. `null`: encoding that JSON would not give the same message. */
   editable(name: string, body: Uint8Array): string | null {
-    const [type, json] = [this.#registry.getMessage(name), this.decode(name, body, 'exact')];
-    if (type === undefined || !json.ok) return null;
-    const text = JSON.stringify(json.value, null, 2);
+    const type = this.#registry.getMessage(name);
+    const json = type && standardJson(type, body, this.#registry, 'exact');
+    if (type === undefined || json === null) return null;
+    const text = JSON.stringify(json, null, 2);
     const again = this.encode(name, text);
     return again.ok && this.#isSame(type, body, again.value) ? text : null;
   }

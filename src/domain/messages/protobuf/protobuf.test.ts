@@ -206,8 +206,7 @@ describe('the type of a message', () => {
     'never makes reading a damaged message throw',
     (at, byte, type) => {
       const damaged = order.bytes.with(at, byte);
-      for (const { json, misfit } of [read(damaged), read(damaged, type)])
-        expect(json !== null || misfit?.kind !== 'notJson').toBe(true);
+      expect(() => [read(damaged), read(damaged, type)]).not.toThrow();
     },
   );
 });

@@ -9,7 +9,7 @@ import { eachMessage } from './each-message.ts';
  * JSON has no place for the fields that a schema lacks. Each object therefore carries them under this name, which no
  * field can have, so that they stay with their object however a person edits the rest.
  */
-const unknownKey = '$unknown';
+export const unknownKey = '$unknown';
 
 /** Adds a message's unknown fields to its JSON: by their numbers to be read, or in Base64 to be encoded again. */
 export function showUnknownFields(message: ReflectMessage, json: JsonValue, form: 'readable' | 'exact'): void {

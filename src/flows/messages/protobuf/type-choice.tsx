@@ -2,7 +2,7 @@ import type { AccountId } from '#domain/base/ids.ts';
 import type { ProtobufReading } from '#domain/messages/protobuf/read-protobuf.ts';
 import type { AccountSchemas } from '#state/messages/use-schemas.ts';
 import { useMay } from '#state/sign-in/use-person.ts';
-import { literal, shorten } from '#text/literal.ts';
+import { literal } from '#text/literal.ts';
 import { Button } from '#ui/button.tsx';
 import { Chip } from '#ui/chip.tsx';
 import { Select } from '#ui/field.tsx';
@@ -74,10 +74,7 @@ export function TypeChoice({
       {isLoading && <p className="text-text-3">{t('ui:loading')}</p>}
       {misfit !== null && !isLoading && (
         <p className="wrap-anywhere text-warn-ink">
-          {t(`protobuf:misfit.${misfit.kind}`, {
-            type: literal(misfit.type),
-            detail: 'detail' in misfit ? shorten(literal(misfit.detail), 300) : '',
-          })}
+          {t(`protobuf:misfit.${misfit.kind}`, { type: literal(misfit.type) })}
         </p>
       )}
       {stored === null && !isLoading && <p className="text-warn-ink">{t('protobuf:unread')}</p>}

@@ -16,7 +16,6 @@ export default {
   misfit: {
     unknownType: 'This message should be a {{type}}, but no schema file has that type.',
     mismatch: 'This message is not a {{type}}: its fields are encoded differently.',
-    notJson: 'This message cannot be shown as a {{type}}: {{detail}}',
   },
   unread: 'The account’s schemas cannot be read right now.',
   changed: 'Not saved: another person has just changed the schemas. Check them, and try again.',
@@ -52,7 +51,8 @@ export default {
   },
   fault: {
     line: '{{file}}, line {{line}}',
-    syntax: 'The file is not valid Protobuf ({{detail}}). Nothing was changed.',
+    syntax:
+      'The file cannot be read ({{detail}}). Nothing was changed. If protoc accepts it, add a descriptor set instead.',
     invalid: 'The schemas would not be valid ({{detail}}). Nothing was changed.',
     unknownType: 'The file needs the type {{name}}, which would be missing. Nothing was changed.',
     missingImport:

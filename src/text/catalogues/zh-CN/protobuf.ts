@@ -14,7 +14,6 @@ export default {
   misfit: {
     unknownType: '此消息应为 {{type}}，但没有模式文件包含该类型。',
     mismatch: '此消息不是 {{type}}：其字段的编码方式不同。',
-    notJson: '此消息无法显示为 {{type}}：{{detail}}',
   },
   unread: '目前无法读取该账户的模式。',
   changed: '未保存：其他人刚刚更改了模式。请检查后重试。',
@@ -49,7 +48,7 @@ export default {
   },
   fault: {
     line: '{{file}} 第 {{line}} 行',
-    syntax: '文件不是有效的 Protobuf（{{detail}}）。未做任何更改。',
+    syntax: '无法读取该文件（{{detail}}）。未做任何更改。如果 protoc 接受它，请改为添加描述符集。',
     invalid: '模式将会无效（{{detail}}）。未做任何更改。',
     unknownType: '文件使用了类型 {{name}}，但没有文件定义它。未做任何更改。',
     missingImport: '文件使用了类型 {{name}}，但没有文件定义它。它需要所导入的文件：{{imports}}。未做任何更改。',
