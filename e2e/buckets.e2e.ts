@@ -1,5 +1,6 @@
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { createHash, randomBytes } from 'node:crypto';
+import { headers } from 'nats.ws';
 import { askUntilAnswered } from '#scripts/demo/ask.ts';
 import { connectAs } from '#scripts/demo/client.ts';
 import { createStream } from '#testing/account-api.ts';
@@ -48,6 +49,7 @@ test('keys are found, written and purged, and writes by other clients appear', a
   await page.keyboard.type('key.123');
   const row = page.getByTestId('key-row');
   await expect(row).toHaveCount(1);
+  await expect(row).toContainText('value 123');
   await row.click();
   await expect(page.getByTestId('key-body')).toContainText('value 123');
   await expectCleanAtRest(page);
@@ -61,18 +63,31 @@ test('keys are found, written and purged, and writes by other clients appear', a
   await keys.put('key.123', 'from elsewhere');
   await expect(page.getByTestId('key-body')).toContainText('from elsewhere');
   await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-  await expect(dialog.getByRole('alert')).toContainText('The last sequence is not the expected one', {
+  await expect(dialog.getByRole('alert')).toContainText('Another client has written this key first', {
     timeout: 15_000,
   });
+  await expect(dialog.getByRole('table')).toContainText(/from elsewhere.*from here/);
+  await expect(dialog.getByRole('button', { name: 'Edit theirs' })).toBeFocused();
   await expect(dialog.getByLabel('Value (text)')).toHaveValue('from here');
   await expectCleanAtRest(page);
-  await dialog.getByLabel('Expected revision').fill('');
-  await dialog.getByRole('button', { name: 'Write', exact: true }).click();
+  // Only the value that was shown is overwritten.
+  await keys.put('key.123', 'and again');
+  await dialog.getByRole('button', { name: 'Overwrite theirs' }).click();
+  await expect(dialog.getByRole('table')).toContainText('and again', { timeout: 15_000 });
+  await dialog.getByRole('button', { name: 'Overwrite theirs' }).click();
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
   await expect(page.getByTestId('key-body')).toContainText('from here');
-  await expect(page.getByTestId('key-revision')).toHaveCount(3);
+  await expect(page.getByTestId('key-revision')).toHaveCount(4);
   // A follower may answer before it has applied the change.
   await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
+
+  await page.getByTestId('key-revision').last().click();
+  await expect(page.getByTestId('key-body')).toContainText(/value 123.*from here/);
+  await expectCleanAtRest(page);
+  await page.getByRole('button', { name: 'Restore…' }).click();
+  await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
+  await expect(page.getByTestId('key-revision')).toHaveCount(5, { timeout: 15_000 });
+  await expect(row).toContainText('value 123');
 
   await page.getByRole('button', { name: 'Purge…' }).click();
   await dialog.getByLabel('Confirmation').fill('key.123');
@@ -80,6 +95,29 @@ test('keys are found, written and purged, and writes by other clients appear', a
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
   await expect(state).toHaveAttribute('data-count', '299');
   await expect.poll(async () => (await keys.get('key.123'))?.operation).toBe('PURGE');
+
+  // The name of a removed key is free.
+  await page.getByRole('button', { name: 'New key…' }).click();
+  await dialog.getByLabel('Key', { exact: true }).fill('key.123');
+  await dialog.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect(state).toHaveAttribute('data-count', '300', { timeout: 15_000 });
+
+  // Keys that expire leave no marker.
+  await createStream(world.cluster, { name: 'KV_leases', subjects: ['$KV.leases.>'], allow_msg_ttl: true });
+  await goTo(page, 'kv/APP/leases');
+  await expect(page.getByText('No keys')).toBeVisible({ timeout: 15_000 });
+  for (const [key, ttl] of Object.entries({ short: '1s', long: '1h' })) {
+    const own = headers();
+    own.set('Nats-TTL', ttl);
+    await outside.jetstream().publish(`$KV.leases.${key}`, 'held', { ...retryingPublishOptions, headers: own });
+  }
+  await expect(row).toHaveText([/^longheld.*(59 min|1 h)/], { timeout: 15_000 });
+
+  // Nor does a purge of one subject.
+  await outside.jetstream().publish('$KV.leases.purged', 'x');
+  await expect(row).toHaveCount(2);
+  await (await outside.jetstreamManager()).streams.purge('KV_leases', { filter: '$KV.leases.purged' });
+  await expect(row).toHaveText([/^long/], { timeout: 60_000 });
   await outside.close();
 });
 
@@ -165,6 +203,7 @@ test('hostile data in an object store or bucket is shown as harmless text', asyn
   await expect(page.getByRole('heading', { name: 'hostile.<script>alert(1)</script>' })).toBeVisible();
   // Nothing is wider than the window.
   await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByTestId('key-panel').getByRole('button', { name: 'Close' }).click();
   await page.getByTestId('key-row').filter({ hasText: 'kkkk' }).click();
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(width).toBeLessThanOrEqual(390);

@@ -6,6 +6,7 @@ import { connectAs } from '#scripts/demo/client.ts';
 import { expectClean } from './support/axe.ts';
 import { goTo, openDemo } from './support/console.ts';
 import { addConnection } from './support/login.ts';
+import { addFilter, messagesMenuItem, searchBar } from './support/messages.ts';
 import { expect, test } from './support/test.ts';
 import { startWorld, type World } from './support/world.ts';
 
@@ -65,7 +66,7 @@ test(
     // Newest first, with a row for the deleted range.
     await expect(row(page).first()).toContainText('1,200');
     await expect(page.getByTestId('deleted-row')).toContainText('1,190–1,192');
-    await expect(page.getByTestId('range')).toContainText('3 deleted in this range');
+    await expect(page.getByTestId('range')).toContainText('3 deleted');
 
     // Open a message, then the next one by keyboard.
     await row(page).first().click();
@@ -75,26 +76,27 @@ test(
     await page.keyboard.press('j');
     await expect(reader).toContainText('"message 1199"');
     await expect(page).toHaveURL(/message=1199/);
-    await page.getByRole('button', { name: 'Hex' }).click();
+    await page.getByLabel('Show as').selectOption('Hex');
     await expect(reader).toContainText('{"seq":1199,"tex');
     await expectClean(page);
     await page.keyboard.press('Escape');
     await expect(reader).toHaveCount(0);
 
     // Go to a sequence in ascending order, then filter by subject.
-    await page.getByLabel('Go to', { exact: true }).fill('40');
+    await page.getByRole('columnheader', { name: 'Sequence' }).getByRole('button').click();
+    await expect(row(page).first()).toContainText('"message 1"');
+    await searchBar(page).fill('40');
     await page.keyboard.press('Enter');
-    await page.getByRole('button', { name: 'Oldest first' }).click();
-    await expect(row(page).first()).toContainText('40');
+    await expect(row(page).first()).toContainText('"message 40"');
+    await page.keyboard.press('Escape');
     await page.keyboard.type('/log.eu.7');
     await page.keyboard.press('Enter');
     await expect(row(page).first()).toContainText('log.eu.7');
     await expect(page.getByTestId('listed')).toHaveText('10 messages');
 
     // In live mode, new messages appear at the top.
-    await page.getByLabel('Subject (* and > allowed)').fill('');
-    await page.keyboard.press('Enter');
-    await page.getByRole('button', { name: 'Live' }).click();
+    await page.getByRole('button', { name: 'Remove Subject' }).click();
+    await page.getByRole('button', { name: 'Live', exact: true }).click();
     await expect(row(page).first()).toContainText('1,200');
     await publish('log.new', gzipSync('{"packed":"yes"}'));
     await expect(row(page).first()).toContainText('log.new');
@@ -103,7 +105,7 @@ test(
     await expect(reader).toContainText('"packed"');
 
     // A message deleted from the page disappears from the list.
-    await page.getByRole('button', { name: 'Newest first' }).click();
+    await page.getByRole('button', { name: 'Live', exact: true }).click();
     await page.getByRole('button', { name: 'Delete message…' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Confirmation').fill('1201');
@@ -113,21 +115,34 @@ test(
     await expect(reader).toContainText('No message at sequence 1,201');
     await expect(row(page).first()).toContainText('1,200');
 
+    await test.step('an address of an earlier release starts the list at its sequence', async () => {
+      await goTo(page, 'streams/APP/LOG/messages?seq=40&find=on');
+      await expect(row(page).first()).toContainText('"message 40"');
+      await page.getByRole('button', { name: 'Remove To' }).click();
+      await expect(row(page).first()).toContainText('1,200');
+    });
+
     await test.step('a range is searched, and its matches are saved', async () => {
       await publish('log.note', '\ufeffGrüße\r\nMessage 119\r\n');
-      await page.getByRole('button', { name: 'Search or save' }).click();
-      await page.getByLabel('From (default: oldest)').fill('1001');
-      await expect(page.getByTestId('range-cost')).toContainText(/up to 202 messages.*1,001 to 1,202/);
-      await page.getByLabel('Text in bodies and headers').fill('MESSAGE 119');
+      await addFilter(page, 'From', '1001');
+      await addFilter(page, 'Field', 'txet="message 1195"');
+      await expect(page.getByRole('grid')).toContainText('None of 198 messages has a value at “txet”');
+      await addFilter(page, 'Field', 'text="message 1195"');
+      await expect(row(page).locator('mark')).toHaveText('"text":"message 1195"');
+      await addFilter(page, 'Text', 'absent');
+      await expect(page.getByTestId('search-status')).toContainText(/^0 matches(?! so far)/);
+      await page.getByRole('button', { name: 'Remove Field' }).click();
+      await searchBar(page).fill('MESSAGE 119');
+      await expectClean(page);
       await page.keyboard.press('Enter');
       await expect(page.getByTestId('search-status')).toContainText(
         /^8 matches.*Read 198 messages.*4 sequences held no/,
       );
-      await expect(row(page).first().locator('mark')).toHaveText('message 119');
+      await expect(row(page).last().locator('mark')).toHaveText('message 119');
       expect(page.url()).not.toContain('MESSAGE');
       await expectClean(page);
       const download = page.waitForEvent('download');
-      await page.getByRole('button', { name: 'Save matches as JSON lines' }).click();
+      await (await messagesMenuItem(page, 'Save 8 matches as JSON lines')).click();
       const lines = (await readFile(await (await download).path(), 'utf8')).trimEnd().split('\n');
       expect(lines.slice(-2).map((line): unknown => JSON.parse(line))).toMatchObject([
         { seq: '1202', subject: 'log.note', body: '\ufeffGrüße\r\nMessage 119\r\n' },
@@ -136,7 +151,7 @@ test(
     });
 
     await test.step('a match is published again, unchanged and then edited', async () => {
-      await row(page).last().click();
+      await row(page).first().click();
       await page.getByRole('link', { name: 'Edit and publish again…' }).click();
       const answer = page.getByTestId('publish-answer').first();
       await page.getByTestId('publish-send').click();

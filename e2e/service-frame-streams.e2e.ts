@@ -12,6 +12,7 @@ import { pressEnter } from './support/console.ts';
 import { startFrameService } from './support/frame-tokens.ts';
 import { embed, startHost, type EmbedOptions, type Host } from './support/host.ts';
 import { clientUrl } from './support/service.ts';
+import { addFilter, messagesMenuItem } from './support/messages.ts';
 import { expect, test } from './support/test.ts';
 
 const patient = { timeout: 120_000 };
@@ -49,15 +50,16 @@ test('a tenant searches a subject up to a time, and saves every byte', async ({ 
   for (const body of bodies) await app.jetstream().publish('log.wanted', body, retryingPublishOptions);
   await app.close();
   const { frame } = await openAsTenant(page, '/streams/APP/LOG/messages?find=on', 'messages');
-  await frame.getByLabel('To (default: newest)').fill(new Date().toISOString(), patient);
-  await frame.getByLabel('Subject (* and > allowed)').fill('log.wanted');
-  await frame.getByLabel('Text in bodies and headers').fill('needle');
+  await expect(frame.getByTestId('message-row').first()).toBeVisible(patient);
+  await addFilter(frame, 'To', new Date().toISOString());
+  await addFilter(frame, 'Subject', 'log.wanted');
   await publishAsApp(cluster, 'log.wanted', 'a late needle');
-  await frame.getByRole('button', { name: 'Search', exact: true }).click();
+  await addFilter(frame, 'Text', 'needle');
   await expect(frame.getByTestId('search-status')).toContainText(/^2 matches.*Read 2,003 messages/, patient);
 
   const status = frame.getByTestId('save-status');
-  await frame.getByRole('button', { name: 'Save range as JSON lines' }).click();
+  await frame.getByRole('button', { name: 'Remove Text' }).click();
+  await (await messagesMenuItem(frame, 'Save range as JSON lines')).click();
   await status.getByRole('button', { name: 'Stop' }).press('Enter');
   await expect(status).toContainText(/incomplete.*to 2,004 have not been read/);
   const download = page.waitForEvent('download', patient);

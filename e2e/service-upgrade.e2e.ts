@@ -85,11 +85,11 @@ test(
       const client = await connectAs(world.cluster, 'app');
       await (await client.jetstream().views.kv('settings')).put('colour', 'blue');
       await client.close();
-      const revision = await field(keys, 'Expected revision').inputValue();
       await reload(keys, keys.getByRole('dialog'));
       await expect(keys.getByTestId('key-body')).toContainText('blue');
       await expect(field(keys, 'Value (text)')).toHaveValue('green');
-      await expect(field(keys, 'Expected revision')).toHaveValue(revision);
+      await keys.getByRole('button', { name: 'Write', exact: true }).click();
+      await expect(keys.getByTestId('key-conflict')).toContainText(/blue.*green/);
     });
 
     await test.step('a form that was left for a page that can no longer be loaded', async () => {

@@ -1,5 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { goTo, openDemo } from '#e2e/support/console.ts';
+import { addFilter } from '#e2e/support/messages.ts';
 import { startWorld, type World } from '#e2e/support/world.ts';
 import { fillBigStream } from './big-stream.ts';
 import { measured } from './measured.ts';
@@ -29,22 +30,18 @@ test('a stream of 1,000,000 messages and 100,000 subjects', async ({ browser, pa
   });
   await measured(browser, page, 'messages: go to a sequence', async () => {
     for (const seq of [123_456, 654_321, 42]) {
-      await page.getByLabel('Go to', { exact: true }).fill(String(seq));
-      await page.keyboard.press('Enter');
+      await addFilter(page, 'To', String(seq));
       await expect(first(page)).toContainText(seq.toLocaleString('en'));
     }
   });
   await measured(browser, page, 'messages: go to a time', async () => {
-    await page.getByLabel('Go to', { exact: true }).fill('1d');
-    await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/time=/);
+    await addFilter(page, 'From', '1d');
     await expect(first(page)).toBeVisible();
   });
-  await page.getByRole('button', { name: 'Jump to newest' }).click();
+  for (const name of ['Remove From', 'Remove To']) await page.getByRole('button', { name }).click();
   await expect(first(page)).toContainText('1,000,000');
   await measured(browser, page, 'messages: a rare subject, newest first', async () => {
-    await page.getByLabel('Subject (* and > allowed)').fill('big.99.4099');
-    await page.keyboard.press('Enter');
+    await addFilter(page, 'Subject', 'big.99.4099');
     await expect(first(page)).toContainText('big.99.4099');
   });
   await measured(browser, page, 'subjects: open', async () => {
@@ -68,11 +65,10 @@ test('a stream of 1,000,000 messages and 100,000 subjects', async ({ browser, pa
 
 test('searching', async ({ browser, page }) => {
   await openDemo(page, world);
-  await goTo(page, 'streams/APP/BIG/messages?find=on');
-  await page.getByLabel('Text in bodies and headers').fill('in no message');
-  await page.getByLabel('To (default: newest)').fill('100000');
+  await goTo(page, 'streams/APP/BIG/messages');
+  await addFilter(page, 'To', '100000');
   await measured(browser, page, 'messages: search', async () => {
-    await page.getByRole('button', { name: 'Search', exact: true }).click();
+    await addFilter(page, 'Text', 'in no message');
     await expect(page.getByTestId('search-status')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
   });
 });

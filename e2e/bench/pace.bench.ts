@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { ensureNatsCli } from '#scripts/nats-cli/ensure.ts';
 import { report, reportRatio } from '#scripts/test/bench-results.ts';
 import { goTo, waitForOverview } from '#e2e/support/console.ts';
+import { addFilter } from '#e2e/support/messages.ts';
 import { clientUrl, startService, stopServices } from '#e2e/support/service.ts';
 import { startWorld, type World } from '#e2e/support/world.ts';
 import { fillBigStream, messages } from './big-stream.ts';
@@ -46,9 +47,10 @@ async function openSearch(): Promise<UnwatchedPage> {
   return (opened = await openUnwatched(async (page) => {
     await page.goto(address);
     await waitForOverview(page);
-    await goTo(page, 'streams/APP/BIG/messages?find=on');
-    await page.getByLabel('Text in bodies and headers').fill('in no message');
-    await page.getByLabel('To (default: newest)').fill(String(messages));
+    await goTo(page, 'streams/APP/BIG/messages');
+    await addFilter(page, 'To', String(messages));
+    await addFilter(page, 'Text', 'in no message');
+    await page.locator('[data-testid="search-status"][data-state="done"]').waitFor({ timeout: 120_000 });
   }));
 }
 
@@ -56,12 +58,14 @@ async function openSearch(): Promise<UnwatchedPage> {
 async function keepSearching(ms: string): Promise<string[]> {
   const status = () => document.querySelector<HTMLElement>('[data-testid="search-status"]');
   const press = (label: string) =>
-    [...document.querySelectorAll('button')].find(({ textContent }) => textContent === label)?.click();
+    [...document.querySelectorAll('button')]
+      .find(({ textContent, title }) => (textContent || title) === label)
+      ?.click();
   const statuses = [];
   for (const end = performance.now() + Number(ms); performance.now() < end;) {
     const earlier = status();
-    press('Search');
-    while (status() === earlier || status()?.dataset['state'] === 'running') {
+    press('Refresh');
+    while (status() === earlier || status() === null || status()?.dataset['state'] === 'running') {
       if (performance.now() >= end) press('Stop');
       await new Promise((resolve) => setTimeout(resolve, 20));
     }

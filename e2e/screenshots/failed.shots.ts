@@ -9,6 +9,7 @@ import { askApp, createStream, publishAsApp } from '#testing/account-api.ts';
 import { chooseAction } from '#e2e/support/action-menu.ts';
 import { goTo } from '#e2e/support/console.ts';
 import { verdictOf } from '#e2e/support/demo.ts';
+import { messagesMenuItem } from '#e2e/support/messages.ts';
 import { afterServices, clientUrl, startService, stopServices } from '#e2e/support/service.ts';
 import { saveInBothThemes } from './save.ts';
 
@@ -142,8 +143,8 @@ test('failed messages are kept, sent again and replayed', async ({ page }) => {
   await page.keyboard.press('Escape');
   expect(mailer.processed).toHaveLength(12);
 
-  await goTo(page, 'streams/APP/INVOICES/messages?find=on');
-  await page.getByRole('button', { name: 'Replay range…' }).click();
+  await goTo(page, 'streams/APP/INVOICES/messages');
+  await (await messagesMenuItem(page, 'Replay range…')).click();
   await dialog.getByRole('radio', { name: 'Another subject' }).check();
   await dialog.getByRole('textbox', { name: 'Subject' }).fill('reminders.due');
   await expect(dialog).toContainText('published to the stream REMINDERS');

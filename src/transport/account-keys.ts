@@ -1,5 +1,4 @@
 import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
-import { bucketOf } from '#domain/base/bucket-names.ts';
 import type { Clock } from '#domain/base/clock.ts';
 import type { Result } from '#lib/result.ts';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
@@ -9,7 +8,7 @@ import { MsgHdrsImpl, RetentionPolicy } from './nats-library.ts';
 import { tokens } from './subject.ts';
 import type { Transport } from './transport.ts';
 
-/** One revision of a key, as returned by the client library. */
+/** One revision of a key. `key` is its subject after `$KV.`, so it begins with the name of a bucket. */
 export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
 
 interface KeyReading {
@@ -17,10 +16,15 @@ interface KeyReading {
   readonly signal: AbortSignal;
 }
 
+interface KeysAddress extends BucketAddress {
+  /** The bucket that is named in the subject of the oldest message, if that is known. */
+  readonly storedAs?: string | undefined;
+}
+
 type KeyWriteOptions = Partial<KvPutOptions>;
 
 /** The keys of a bucket. The library's own methods refuse keys that servers accept and other clients write. */
-function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, streamName: string) {
+function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, named = bucket) {
   const prefix = api === '$JS.API' ? '$KV' : `${api}.$KV`;
   const write = async (key: string, marks: Record<string, string[]>, options: KeyWriteOptions, value?: Uint8Array) => {
     const headers = MsgHdrsImpl.fromRecord(marks);
@@ -35,10 +39,13 @@ function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, streamN
     purge: (key: string, options: KeyWriteOptions) =>
       write(key, { 'KV-Operation': ['PURGE'], 'Nats-Rollup': ['sub'] }, options),
     /** A view in which {@link standIn} means `filter`. */
-    matching(filter: string): Promise<Pick<KV, 'watch' | 'history'>> {
+    async matching(filter: string): Promise<Pick<KV, 'watch' | 'history'>> {
       tokens(filter.replace(/[*>]/g, '_'));
-      const codec = { key: { encode: () => filter, decode: same }, value: { encode: same, decode: same } };
-      return client.views.kv(bucket, { bindOnly: true, streamName, codec });
+      const codec = {
+        key: { encode: () => `${named}.${filter}`, decode: same },
+        value: { encode: same, decode: same },
+      };
+      return Object.assign(await client.views.kv(bucket, { bindOnly: true, codec }), { prefix: '$KV' });
     },
   };
 }
@@ -52,13 +59,13 @@ const same = <T>(value: T) => value;
 /** Reads from a key-value bucket. Never creates one: a missing bucket is an error. */
 export async function withKeys<T>(
   transport: Transport,
-  place: BucketAddress,
+  place: KeysAddress,
   run: (keys: Pick<BucketKeys, 'matching'>) => Promise<T>,
 ): Promise<Result<T, StoreError>> {
-  const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place));
+  const found = await runStoreOperation(transport, 'read', (native) => nameInSubjects(native, place));
   if (!found.ok) return found;
   return runStoreOperation(transport, 'read', (native) =>
-    run(keysOf(jetstream(native, found.value.api), found.value, streamOf(place))),
+    run(keysOf(jetstream(native, place.api), place, found.value)),
   );
 }
 
@@ -67,28 +74,26 @@ export function writeKeys<T>(
   place: BucketAddress,
   run: (keys: BucketKeys) => Promise<T>,
 ): Promise<Result<T, StoreError>> {
-  return runStoreOperation(transport, 'change', (native) =>
-    run(keysOf(jetstream(native, place.api), place, streamOf(place))),
-  );
+  return runStoreOperation(transport, 'change', (native) => run(keysOf(jetstream(native, place.api), place)));
 }
 
-const streamOf = ({ bucket }: BucketAddress) => `KV_${bucket}`;
-
-/** The bucket whose name is in the keys' subjects. A mirror keeps its upstream's subjects unless it transforms them. */
-async function keysPlace(native: NatsConnection, place: BucketAddress): Promise<BucketAddress> {
-  const manager = await jetstream(native, place.api).jetstreamManager(false);
-  const { mirror, retention } = (await manager.streams.info(streamOf(place))).config;
+/**
+ * The token after `$KV.` in the keys' subjects. A mirror keeps that of its origin. A bucket that was restored under
+ * another name keeps the old one, and stores later writes under its own.
+ */
+async function nameInSubjects(native: NatsConnection, { api, bucket, storedAs }: KeysAddress): Promise<string> {
+  const manager = await jetstream(native, api).jetstreamManager(false);
+  const { mirror, retention } = (await manager.streams.info(`KV_${bucket}`)).config;
   // Keys are read with a consumer, which could otherwise remove them.
   if (retention !== RetentionPolicy.Limits) throw new Error('not a bucket, which has Limits retention');
-  const upstream = bucketOf(mirror?.name ?? '');
-  if (mirror === undefined || upstream?.kind !== 'keyValue') return place;
-  return mirror.subject_transforms === undefined ? { api: place.api, bucket: upstream.name } : place;
+  if (mirror !== undefined) return storedAs ?? '*';
+  return (storedAs ?? bucket) === bucket ? bucket : '*';
 }
 
 /** Reports every revision of the matching keys, current ones first, until the signal aborts. Values are omitted. */
 export async function watchKeys(
   transport: Transport,
-  place: BucketAddress,
+  place: KeysAddress,
   filter: string,
   listener: { readonly key: (entry: StoredKey) => void; readonly complete: () => void },
   { clock, signal }: KeyReading,

@@ -39,15 +39,15 @@ const stallTimeout: DurationMs = 20_000;
 export function listEntries(
   transport: Transport,
   { api, bucket }: BucketAddress,
-  take: (entry: StoredEntry) => boolean,
+  take: (entry: StoredEntry, timestampNanos: number) => boolean,
 ): Promise<Result<null, StoreError>> {
   return runStoreOperation(transport, 'read', async (native) => {
     const client = jetstream(native, api);
     const all = entrySubject(bucket, '>');
     if ((await newest(client, bucket, all)) === null) return null;
     const latest = consumerOpts().deliverLastPerSubject();
-    await readInOrder(native, { api, bucket }, all, latest, ({ subject, data, seq }) =>
-      take({ entry: subject.slice(all.length - 1), body: data, revision: seq }),
+    await readInOrder(native, { api, bucket }, all, latest, ({ subject, data, seq, info }) =>
+      take({ entry: subject.slice(all.length - 1), body: data, revision: seq }, info.timestampNanos),
     );
     return null;
   });

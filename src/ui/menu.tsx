@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { ChevronDown } from 'lucide-react';
-import type { FocusEvent, KeyboardEvent } from 'react';
-import { Button } from './button.tsx';
+import type { FocusEvent, KeyboardEvent, ReactNode } from 'react';
+import { Button, IconButton } from './button.tsx';
 import { Popover } from './popover.tsx';
 
 /** A link or a command. */
@@ -16,14 +16,16 @@ interface MenuGroup {
 
 interface MenuProps {
   readonly label: string;
+  /** Shown in place of the label. Such a button keeps its place while there are no items. */
+  readonly icon?: ReactNode;
   readonly align?: 'left' | 'right';
   readonly groups: readonly MenuGroup[];
 }
 
 /** A button with a menu, or nothing if there are no items. Arrows, Home, End and first letters move in it. */
-export function Menu({ label, align = 'right', groups }: MenuProps) {
+export function Menu({ label, icon, align = 'right', groups }: MenuProps) {
   const shown = groups.filter(({ items }) => items.length > 0);
-  if (shown.length === 0) return null;
+  if (shown.length === 0 && icon === undefined) return null;
   return (
     <Popover
       role="menu"
@@ -31,12 +33,18 @@ export function Menu({ label, align = 'right', groups }: MenuProps) {
       align={align}
       onOpened={(menu) => itemsIn(menu)[0]?.focus({ preventScroll: true })}
       onKeyDown={moveFocus}
-      trigger={(attributes) => (
-        <Button {...attributes} onKeyDown={openOnArrow}>
-          {label}
-          <ChevronDown size={14} aria-hidden />
-        </Button>
-      )}
+      trigger={(attributes) =>
+        icon !== undefined ? (
+          <IconButton label={label} {...attributes} disabled={shown.length === 0} onKeyDown={openOnArrow}>
+            {icon}
+          </IconButton>
+        ) : (
+          <Button {...attributes} onKeyDown={openOnArrow}>
+            {label}
+            <ChevronDown size={14} aria-hidden />
+          </Button>
+        )
+      }
     >
       {(close) => shown.map((group) => <Group key={group.id} group={group} close={close} />)}
     </Popover>

@@ -29,7 +29,7 @@ export function VirtualLines({ label, count, line }: VirtualLinesProps) {
       role="group"
       aria-label={label}
       tabIndex={0}
-      className="type-mono max-h-[calc(60*var(--vh))] min-h-0 overflow-auto rounded-control border border-line bg-canvas p-2 focus-visible:focus-ring-inset"
+      className="type-mono max-h-[calc(60*var(--vh))] min-h-0 overflow-auto p-2 focus-visible:focus-ring-inset"
     >
       <div className="relative" style={{ height: virtual.getTotalSize() }}>
         {virtual.getVirtualItems().map((item) => (

@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { waitFor } from '#scripts/cluster/wait.ts';
 import { askApp, askAs } from '#testing/account-api.ts';
 import { sampleServers } from '#testing/monitoring.ts';
 import { chooseAction } from '#e2e/support/action-menu.ts';
+import { addFilter, messagesMenuItem, offerFilter } from '#e2e/support/messages.ts';
 import * as data from './data.ts';
 import { ended, type Lab } from './lab.ts';
 
@@ -35,13 +36,13 @@ const backUp = 'nats backup stream ORDERS backup --no-progress';
 const restore = 'nats backup restore stream backup --no-progress';
 const removeFiles = (lab: Lab) => lab.shell('rm -rf saved backup');
 
-/** The form for searching and saving, without the messages that are written later. */
-const findForm = (lab: Lab, name: string) => ({
-  path: 'streams/APP/ORDERS/messages?find=on',
+/** The messages of the stream, without those that are written later. */
+const inRange = (lab: Lab, control: (page: Page) => Promise<Locator>) => ({
+  path: 'streams/APP/ORDERS/messages',
   async prepare(page: Page) {
-    await page.getByLabel('Text in bodies and headers').fill(lab.settings.text);
-    await page.getByLabel('To (default: newest)').fill(String(lab.settings.count));
-    return button(page, name);
+    await addFilter(page, 'To', String(lab.settings.count));
+    await page.getByTestId('message-row').first().waitFor();
+    return control(page);
   },
 });
 
@@ -52,7 +53,7 @@ const search = (title: string, limit: number, fill: Job['fill'], streamOfCli?: s
   fill,
   conclave: (lab) =>
     lab.click({
-      ...findForm(lab, 'Search'),
+      ...inRange(lab, (page) => offerFilter(page, 'Text', lab.settings.text)),
       until: `[data-testid="search-status"]${ended}`,
       shows: new RegExp(`^${data.matchesOf(lab.settings)} match.*Read ${counted(lab)} messages`, 's'),
     }),
@@ -79,7 +80,7 @@ export const jobs: Readonly<Record<string, Job>> = {
     limit: 0.8,
     fill: data.orders,
     reset: removeFiles,
-    conclave: (lab) => lab.download(findForm(lab, 'Save range as JSON lines')),
+    conclave: (lab) => lab.download(inRange(lab, (page) => messagesMenuItem(page, 'Save range as JSON lines'))),
     cli: (lab) => lab.shell(`${subscribe(lab)} > saved`),
     check: (lab) => lab.shell('grep -c Trace-Id saved', only(lab.settings.count)),
   },

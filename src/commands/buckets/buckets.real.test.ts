@@ -216,6 +216,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     expect(await remove('purge', null)).toMatchObject({ ok: true });
     await even('KV_settings');
     expect((await value('keyHistory', { ...bucket, key: 'new' })).map(({ operation }) => operation)).toEqual(['purge']);
+    expect(await put('new', 'again', 0)).toMatchObject({ ok: true });
     expect(await value('keyHistory', { ...bucket, key: 'never' })).toEqual([]);
     for (const key of ['', 'a b', '.a', 'a.', 'a.*', '>'])
       expect(await put(key, 'x', null)).toMatchObject({ error: { kind: 'unsendable' } });
@@ -249,6 +250,44 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
       '1h',
       undefined,
     ]);
+  });
+
+  it('lists the keys of mirrors and of a bucket that has another name than its subjects', async () => {
+    const manager = await outside.jetstreamManager();
+    const publish = (subject: string) => outside.jetstream().publish(subject, bytes('x'), retryingPublishOptions);
+    await api('STREAM.CREATE.KV_conf', { name: 'KV_conf', subjects: ['$KV.conf.>'] });
+    for (const key of ['a', 'b.c']) await publish(`$KV.conf.${key}`);
+    const mirrors = {
+      KV_first: { name: 'KV_conf' },
+      KV_second: { name: 'KV_first' },
+      KV_part: { name: 'KV_conf', subject_transforms: [{ src: '$KV.conf.b.>', dest: '' }] },
+    };
+    for (const [name, mirror] of Object.entries(mirrors)) await api(`STREAM.CREATE.${name}`, { name, mirror });
+    // What a restore under another name leaves: the old subjects in a stream that listens on new ones.
+    await api('STREAM.CREATE.KV_renamed', { name: 'KV_renamed', subjects: ['$KV.former.>', '$KV.renamed.>'] });
+    for (const subject of ['$KV.former.a', '$KV.renamed.later']) await publish(subject);
+    const { value } = await client();
+    for (const [name, keys] of Object.entries({
+      KV_second: ['conf a', 'conf b.c'],
+      KV_part: ['conf b.c'],
+      KV_renamed: ['former a', 'own later'],
+    })) {
+      const isFilled = async () => (await manager.streams.info(name)).state.messages === keys.length;
+      await waitFor(isFilled, { what: `the keys of ${name}` });
+      const job = await value('startJob', { kind: 'keys', args: { stream: stream(name), filter: '>' } });
+      const rows = await allRows(value, job);
+      expect(rows.map(({ key, storedAs = 'own' }) => `${storedAs} ${key}`)).toEqual(keys);
+      expect(await value('keyHistory', { stream: stream(name), key: rows[0]!.key })).toHaveLength(1);
+    }
+  });
+
+  it('gives an object the time of its entry, whatever time its client has written', async () => {
+    await api('STREAM.CREATE.OBJ_timed', { name: 'OBJ_timed', subjects: ['$O.timed.>'] });
+    const entry = JSON.stringify({ name: 'a', nuid: 'n', mtime: '0001-01-01T00:00:00Z' });
+    const { seq } = await outside.jetstream().publish(`$O.timed.M.${entryOf('a')}`, entry, retryingPublishOptions);
+    const { time } = await (await outside.jetstreamManager()).streams.getMessage('OBJ_timed', { seq });
+    const { objects } = await (await client()).value('objectList', { stream: stream('OBJ_timed') });
+    expect(objects[0]?.at).toBeCloseTo(time.getTime(), -1);
   });
 
   it('uploads a file, downloads it with a matching digest and deletes it', async () => {

@@ -7,6 +7,7 @@ import type { Transport } from '#transport/transport.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { leaseFor } from '#commands/account/content-access.ts';
 import type { JobStarter } from '#commands/account/jobs.ts';
+import { storedName } from './stored-name.ts';
 import { WatchedKeys } from './watched-keys.ts';
 import { ownBucket } from '#commands/account/own-connection.ts';
 
@@ -35,7 +36,7 @@ export function keysJob(
     const isLarge = (known?.state?.subjects ?? 0) > largeBucket;
     const after = isLarge ? lastInQueue.get(transport) : undefined;
     const list = new WatchedKeys(
-      { ...bucket.value, clock: deps.clock },
+      { ...bucket.value, clock: deps.clock, readName: () => storedName(deps, stream) },
       filter,
       leaseFor(deps, page, { stream }),
       after,

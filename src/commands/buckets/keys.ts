@@ -1,16 +1,18 @@
 import { onlyMessage, reusesSequences } from '#domain/cluster/model/identity.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries } from '#contract/contract.ts';
-import { isKey, type KeyEntry } from '#domain/buckets/buckets.ts';
+import { isKey, isMarker, type KeyEntry } from '#domain/buckets/buckets.ts';
 import type { KeyArgs, KeyWriteArgs } from '#domain/account/client-queries.ts';
+import type { Count } from '#domain/base/count.ts';
 import { subjectOfKey } from '#domain/base/bucket-names.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { headerValue } from '#domain/failures/copy-headers.ts';
 import { err, ok } from '#lib/result.ts';
-import { headerOf, keyHistory as readHistory, withKeys, type StoredKey } from '#transport/account-keys.ts';
+import { keyHistory as readHistory, withKeys } from '#transport/account-keys.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { checkAcks } from '#commands/plan-facts.ts';
 import { admitWrite } from './admit-write.ts';
+import { storedName } from './stored-name.ts';
 import { keyRowOf } from './watched-keys.ts';
 import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
 import { getMessage } from '#commands/messages/message.ts';
@@ -26,9 +28,14 @@ export async function keyHistory(
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
+  const name = await storedName(deps, stream);
+  if (!name.ok) return name;
   const history = new BoundedHistory();
-  const read = await withKeys(transport, place, (keys) =>
-    readHistory(keys, key, (entry) => history.add(entry), { clock: deps.clock, signal }),
+  const read = await withKeys(transport, { ...place, storedAs: name.value }, (keys) =>
+    readHistory(keys, key, (entry) => history.add({ ...keyRowOf(entry, place.bucket), value: entry.value }), {
+      clock: deps.clock,
+      signal,
+    }),
   );
   if (signal.aborted) return err({ kind: 'aborted' });
   return read.ok ? ok(history.entries.toReversed()) : err(clientFailure(read.error));
@@ -40,7 +47,7 @@ class BoundedHistory {
   #bytes = 0;
   #firstKept = 0;
 
-  add(entry: StoredKey): void {
+  add(entry: KeyEntry): void {
     this.#bytes += entry.value.length;
     while (this.#bytes > batchBytes) {
       const oldest = this.entries[this.#firstKept];
@@ -50,8 +57,7 @@ class BoundedHistory {
       this.#bytes -= oldest.value.length;
       this.#firstKept += 1;
     }
-    const ttl = headerOf(entry, 'Nats-TTL');
-    this.entries.push({ ...keyRowOf(entry), value: entry.value, ...(ttl !== '' && { ttl }) });
+    this.entries.push(entry);
   }
 }
 
@@ -67,17 +73,24 @@ export async function keyWrite(
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
-  const admitted = await admitWrite(deps, stream, async ({ stored, config }): Queried<string | null> => {
+  const admitted = await admitWrite(deps, stream, async ({ stored, config }): Queried<LastRevision | null> => {
     // A bucket that is created again gives out the same revisions.
     if (seenAt !== undefined && write.revision !== null && reusesSequences(onlyMessage(write.revision, seenAt), stored))
       return err({ kind: 'notSent', reason: 'streamReplaced' });
     if (write.kind !== 'put') return checkAcks(deps, stream);
-    return config.allowMsgTtl ? readTtl(deps, stream, key) : ok(null);
+    if (!config.allowMsgTtl && write.revision !== 0) return ok(null);
+    const last = await readLast(deps, stream, key);
+    // Whoever may not read can still create a key that has never existed.
+    if (!config.allowMsgTtl) return ok(last.ok ? { ...last.value, ttl: null } : null);
+    return last.ok ? ok({ ...last.value, ttl: last.value.ttl ?? write.ttl ?? null }) : last;
   });
   if (!admitted.ok) return admitted;
-  const expected = write.revision === null ? {} : { previousSeq: Number(write.revision) };
-  const written = await admitted.value.sender.writeKeys(transport, place, async (keys) => {
-    if (write.kind === 'put') return keys.put(key, write.value, expected, admitted.value.checked);
+  const { sender, checked: last } = admitted.value;
+  // As for the client libraries, a key that was deleted does not exist.
+  const revision = write.revision === 0 ? (last?.marker ?? 0) : write.revision;
+  const expected = revision === null ? {} : { previousSeq: Number(revision) };
+  const written = await sender.writeKeys(transport, place, async (keys) => {
+    if (write.kind === 'put') return keys.put(key, write.value, expected, last?.ttl ?? null);
     if (write.kind === 'delete') await keys.delete(key, expected);
     else await keys.purge(key, expected);
     return null;
@@ -85,13 +98,18 @@ export async function keyWrite(
   return written.ok ? ok({ revision: written.value }) : err(clientFailure(written.error));
 }
 
-/** That of the key's value. Without it, a new value would turn a lease into a lock for good. */
-async function readTtl(deps: PipelineDeps, stream: StreamKey, key: string): Queried<string | null> {
+interface LastRevision {
+  /** Its number, if it marks the key as removed. */
+  readonly marker: Count | null;
+  /** That of the key's value. Without it, a new value would turn a lease into a lock for good. */
+  readonly ttl: string | null;
+}
+
+async function readLast(deps: PipelineDeps, stream: StreamKey, key: string): Queried<LastRevision> {
   const place = streamPlace(stream);
   const last = await getMessage(deps, place, { last_by_subj: subjectOfKey(place.name, key) });
   if (!last.ok) return last;
   const { value } = last;
-  const hasValue =
-    value !== null && ['KV-Operation', 'Nats-Marker-Reason'].every((name) => headerValue(value, name) === null);
-  return ok(hasValue ? headerValue(value, 'Nats-TTL') : null);
+  if (value === null || isMarker(value)) return ok({ marker: value?.seq ?? null, ttl: null });
+  return ok({ marker: null, ttl: headerValue(value, 'Nats-TTL') });
 }

@@ -4,8 +4,8 @@ import type { AccountQueryError } from '#domain/account/queries.ts';
 import type { Clock } from '#domain/base/clock.ts';
 import { serverMs } from '#domain/base/time.ts';
 import { patternMatches } from '#domain/session/access/rights.ts';
-import { ok } from '#lib/result.ts';
-import { operationOf, watchKeys, type StoredKey } from '#transport/account-keys.ts';
+import type { Queried } from '#collect/jetstream/client.ts';
+import { headerOf, operationOf, watchKeys, type StoredKey } from '#transport/account-keys.ts';
 import { onAbort } from '#transport/listeners.ts';
 import { memoryFor } from '#commands/account/content-access.ts';
 import { firstRevision } from '#commands/account/jobs.ts';
@@ -18,6 +18,11 @@ const maxChangedRows = 5000;
 const rowBytes = 220;
 /** What a watch takes before it has any row, so that the budget also limits their number (bytes). */
 const watchBytes = 256 * 1024;
+
+interface WatchedBucket extends OwnBucket {
+  readonly clock: Pick<Clock, 'after'>;
+  readonly readName: () => Queried<string | undefined>;
+}
 
 /** The keys of a bucket, kept current for as long as a page follows them. */
 export class WatchedKeys {
@@ -38,7 +43,7 @@ export class WatchedKeys {
   #refusal: OverBudget | null = null;
 
   constructor(
-    { transport, place, clock }: OwnBucket & { readonly clock: Pick<Clock, 'after'> },
+    { transport, place, clock, readName }: WatchedBucket,
     filter: string,
     private readonly lease: ContentLease,
     after: Promise<void> = Promise.resolve(),
@@ -51,17 +56,21 @@ export class WatchedKeys {
     };
     // For `a*`, older servers begin with `ab` too, but would not tell of its changes.
     const key = (entry: StoredKey) => {
-      if (patternMatches(filter, entry.key.split('.'))) this.#take(entry);
+      const row = keyRowOf(entry, place.bucket);
+      if (patternMatches(filter, row.key.split('.'))) this.#take(row);
     };
     const listener = { key, complete };
     const { signal } = this.#stop;
     this.ended = after
-      .then(() =>
-        signal.aborted || !this.#hasRoom(watchBytes)
-          ? ok(null)
-          : watchKeys(transport, place, filter, listener, { clock, signal }),
-      )
-      .then((watched) => this.#refusal ?? (watched.ok ? null : clientFailure(watched.error)))
+      .then(async () => {
+        if (signal.aborted || !this.#hasRoom(watchBytes)) return null;
+        const name = await readName();
+        if (!name.ok) return name.error;
+        const stored = { ...place, storedAs: name.value };
+        const watched = await watchKeys(transport, stored, filter, listener, { clock, signal });
+        return watched.ok ? null : clientFailure(watched.error);
+      })
+      .then((failure) => this.#refusal ?? failure)
       .finally(() => {
         this.#end();
         this.#onFilled();
@@ -103,9 +112,8 @@ export class WatchedKeys {
     return { report };
   }
 
-  #take(entry: StoredKey): void {
+  #take(row: KeyRow): void {
     if (this.#stop.signal.aborted) return;
-    const row = keyRowOf(entry);
     const isKnown = this.#rows.delete(row.key);
     if (!isKnown && (this.#state.cut || this.#rows.size >= maxKeys || !this.#hasRoom(rowBytes + row.key.length))) {
       this.#state.cut = this.#refusal === null;
@@ -144,8 +152,18 @@ const operations: Readonly<Record<StoredKey['operation'], KeyOperation>> = {
   PURGE: 'purge',
 };
 
-export function keyRowOf(entry: StoredKey): KeyRow {
+export function keyRowOf(entry: StoredKey, bucket: string): KeyRow {
   const { key, revision, created, length } = entry;
   const size = Number.isSafeInteger(length) && length >= 0 ? length : null;
-  return { key, revision, operation: operations[operationOf(entry)], at: serverMs(created.getTime()), size };
+  const storedAs = key.slice(0, key.indexOf('.'));
+  const ttl = headerOf(entry, 'Nats-TTL');
+  return {
+    key: key.slice(storedAs.length + 1),
+    revision,
+    operation: operations[operationOf(entry)],
+    at: serverMs(created.getTime()),
+    size,
+    ...(ttl !== '' && { ttl }),
+    ...(storedAs !== bucket && { storedAs }),
+  };
 }

@@ -1,6 +1,6 @@
 import { detectCompression } from '#domain/messages/bodies/compression.ts';
 import { fieldFinder } from '#domain/messages/bodies/find-field.ts';
-import { textFinder, type Excerpt } from '#domain/messages/bodies/find-text.ts';
+import { excerptFinder, textFinder, type Excerpt } from '#domain/messages/bodies/find-text.ts';
 import { isReadable, lenientText } from '#domain/messages/bodies/utf8.ts';
 import type { SearchStep, SearchStepArgs } from '#domain/messages/reading/message-search.ts';
 import type { DecompressedBody, MessageHeaders, MessageListItem } from '#domain/messages/reading/messages.ts';
@@ -19,7 +19,7 @@ type TextFinder = (text: string) => Excerpt | null;
 const noHeaders: MessageHeaders = { kind: 'read', fields: [] };
 const longest = (texts: readonly string[]) => texts.reduce((one, other) => (other.length > one.length ? other : one));
 
-/** One step of a search for a text in bodies and headers, or for a field with a value. */
+/** One step of a search for a text in bodies and headers, for a field with a value, or for both. */
 export async function messageSearch(
   deps: PipelineDeps,
   args: SearchStepArgs,
@@ -27,8 +27,8 @@ export async function messageSearch(
   asker: ContentAsker,
 ): Queried<SearchStep> {
   const { sought, wanted } = args;
-  const found = { matches: new Array<MessageListItem>(), misfits: 0, unopened: 0 };
-  const look = sought.kind === 'text' ? textLooker(textFinder(sought)) : fieldFinder(sought);
+  const found = { matches: new Array<MessageListItem>(), misfits: 0, unopened: 0, hasField: false };
+  const look = looker(args, () => (found.hasField = true));
   // Only the blanks after a colon can differ between a header as it is stored and as it is searched.
   const word = sought.kind === 'text' ? longest(sought.text.split(/(?<=^|:) /)) : null;
   const mayMatch = word === null ? () => null : textFinder({ text: word, matchCase: false });
@@ -51,6 +51,22 @@ export async function messageSearch(
 
   const step = await readRange(deps, args, { asker, signal, take });
   return step.ok ? ok({ ...step.value, ...found }) : step;
+}
+
+function looker(
+  { sought, field }: SearchStepArgs,
+  onField: () => void,
+): (body: Uint8Array, headers: MessageHeaders) => MessageListItem['match'] | boolean | null {
+  if (sought.kind === 'protobuf') return fieldFinder(sought, onField);
+  if (sought.kind === 'json') {
+    const has = fieldFinder(sought, onField);
+    const name = sought.path.split('.').at(-1) ?? '';
+    const show = excerptFinder(new RegExp(`"${RegExp.escape(name)}"\\s*:\\s*"?${RegExp.escape(sought.value)}"?`));
+    return (body) => has(body) && (show(lenientText(body)) ?? true);
+  }
+  const look = textLooker(textFinder(sought));
+  const has = field && fieldFinder(field, onField);
+  return has ? (body, headers) => has(body) && (look(body, headers) ?? false) : look;
 }
 
 /** Whether the text is in the body, decompressed if it can be, or in the headers. */

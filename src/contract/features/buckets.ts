@@ -32,7 +32,7 @@ export const bucketsContract = {
       seenAt: v.exactOptional(serverTime),
       write: limited(
         byKind<KeyWriteArgs['write']>({
-          put: { value: v.instance(Uint8Array), revision },
+          put: { value: v.instance(Uint8Array), revision, ttl: v.exactOptional(text) },
           delete: { revision },
           purge: { revision },
         }),

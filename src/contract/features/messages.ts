@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { SoughtField } from '#domain/messages/bodies/find-field.ts';
 import type { WireValue } from '#domain/messages/bodies/find-protobuf-field.ts';
 import {
   maxMatches,
@@ -53,6 +54,11 @@ const wireValue = shape<WireValue>({
   mayBePacked: v.boolean(),
 });
 
+const fields = {
+  json: { path: shortText, value: shortText },
+  protobuf: { parents: list(v.object({ number: whole, key: v.nullable(wireValue) }), 32), value: wireValue },
+};
+
 export const messagesContract = {
   /** `null`: the message does not exist, or no longer does. */
   'query:message': operation({
@@ -83,9 +89,9 @@ export const messagesContract = {
       wanted: upTo(maxMatches),
       sought: byKind<Sought>({
         text: { text: shortText, matchCase: v.boolean() },
-        json: { path: shortText, value: shortText },
-        protobuf: { parents: list(v.object({ number: whole, key: v.nullable(wireValue) }), 32), value: wireValue },
+        ...fields,
       }),
+      field: v.exactOptional(byKind<SoughtField>(fields)),
     }),
     value: typed<SearchStep>(),
     audit: 'readsOnly',

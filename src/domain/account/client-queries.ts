@@ -22,7 +22,8 @@ export interface KeyWriteArgs extends KeyArgs {
   /** When the revision that the person has seen was written. */
   readonly seenAt?: ServerMs;
   readonly write:
-    | { readonly kind: 'put'; readonly value: Uint8Array; readonly revision: Count | null }
+    /** `revision` 0: the key must have no value. `ttl` applies unless the key's value has one, which is kept. */
+    | { readonly kind: 'put'; readonly value: Uint8Array; readonly revision: Count | null; readonly ttl?: string }
     | { readonly kind: 'delete' | 'purge'; readonly revision: Count | null };
 }
 

@@ -2,6 +2,7 @@ import type { Count } from '#domain/base/count.ts';
 import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
 import type { ServerMs } from '#domain/base/time.ts';
 import { isToken } from '#domain/base/token.ts';
+import { fieldsOf, type StreamMessage } from '#domain/messages/reading/messages.ts';
 
 /** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';
@@ -14,14 +15,23 @@ export interface KeyRow {
   readonly at: ServerMs;
   /** The value's size in bytes; `null` if the message has no valid size. */
   readonly size: number | null;
+  /** Its own TTL, as its writer gave it. */
+  readonly ttl?: string;
+  /** The bucket that its subject names, if that is another one. */
+  readonly storedAs?: string;
 }
 
 export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
-  /** Its own TTL, as its writer gave it. */
-  readonly ttl?: string;
   /** `value` is empty, because later revisions have filled the response. */
   readonly isOmitted?: true;
+}
+
+/** Whether a message of a bucket says that its key was removed. An operation that no client knows has a value. */
+export function isMarker({ headers }: Pick<StreamMessage, 'headers'>): boolean {
+  return fieldsOf(headers).some(
+    ([name, value]) => name === 'Nats-Marker-Reason' || (name === 'KV-Operation' && ['DEL', 'PURGE'].includes(value)),
+  );
 }
 
 /** A key becomes part of a protocol line. Servers close the connection if that exceeds 4 KiB. */
@@ -69,7 +79,7 @@ export interface ObjectRow {
   readonly chunks: number;
   /** `SHA-256=…` */
   readonly digest: string;
-  /** RFC 3339, as set by the client that wrote the object. */
+  /** RFC 3339, as set by the client that wrote the object. Many clients always write the year 1. */
   readonly modified: string;
   readonly metadata: Readonly<Record<string, string>>;
   readonly headers: readonly (readonly [string, string])[];
@@ -82,6 +92,8 @@ export interface ObjectRow {
 export interface ListedObject extends ObjectRow {
   /** The sequence of its entry. */
   readonly revision: Count;
+  /** When its entry was stored. */
+  readonly at: ServerMs;
 }
 
 /** Metadata entries and headers shown per object. */

@@ -23,10 +23,12 @@ export interface ConfirmDialogProps {
   /** Runs once per click. The dialog stays open on failure. */
   readonly onConfirm: () => Promise<Result<unknown, AccountQueryError | OpError>>;
   readonly onClose: () => void;
+  readonly describe?: typeof describeQueryFailure;
 }
 
 /** Confirms an irreversible operation. */
-export function ConfirmDialog({ title, body, confirm, toType, question, onConfirm, onClose }: ConfirmDialogProps) {
+export function ConfirmDialog(props: ConfirmDialogProps) {
+  const { title, body, confirm, toType, question, onConfirm, onClose, describe = describeQueryFailure } = props;
   const { t } = useTranslation();
   const typed = useTypedName(toType ?? '');
   const [busy, setBusy] = useState(false);
@@ -62,7 +64,7 @@ export function ConfirmDialog({ title, body, confirm, toType, question, onConfir
       }
     >
       <div className="flex flex-col gap-3">
-        {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
+        {problem !== null && <Notice tone="crit" announce title={describe(t, problem)} />}
         <p className="text-text-2">{body}</p>
         {toType !== null && typed.field}
       </div>

@@ -6,6 +6,7 @@ import { fullName } from '#text/name-label.ts';
 import { useTranslation } from '#ui/translate.ts';
 import { named, useQuestion } from '#flows/guard/questions.ts';
 import { ConfirmDialog } from '#flows/account/confirm-dialog.tsx';
+import { describeKeyFailure } from './use-key-write.ts';
 
 export interface KeyRemoveDialogProps {
   readonly stream: StreamKey;
@@ -33,6 +34,7 @@ export function KeyRemoveDialog({ stream, name, kind, revision, seenAt, onClose 
       }
       onConfirm={() => ask('keyWrite', { stream, key: name, seenAt, write: { kind, revision } })}
       onClose={onClose}
+      describe={describeKeyFailure}
     />
   );
 }

@@ -3,6 +3,7 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
 import { EngineClient } from '#state/engine/engine-client.ts';
 import { EngineProvider } from '#state/engine/engine-context.tsx';
 import { loadEnglishMessages } from '#testing/messages.ts';
@@ -26,7 +27,12 @@ afterEach(() => {
 /** Returns the account queries sent to the engine. */
 function show(current: Uint8Array | null = null, name = 'key'): readonly unknown[] {
   const dialog = (
-    <KeyWriteDialog stream={stream} name={name} current={current} revision={0} onClose={() => undefined} />
+    <KeyWriteDialog
+      stream={stream}
+      name={name}
+      current={current && { value: current, revision: 1, at: serverMs(0) }}
+      onClose={() => undefined}
+    />
   );
   const asked: unknown[] = [];
   engine = new EngineClient(

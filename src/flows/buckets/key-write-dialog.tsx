@@ -1,4 +1,3 @@
-import type { ServerMs } from '#domain/base/time.ts';
 import { useEncoded, EditAsJson, EncodingField } from '#flows/messages/protobuf/encoding-field.tsx';
 import { subjectOfKey } from '#domain/base/bucket-names.ts';
 import { useId, useState } from 'react';
@@ -7,11 +6,7 @@ import { textOf } from '#domain/messages/bodies/utf8.ts';
 import { bodyOf, lacksContent } from '#domain/publishing/body-file.ts';
 import { editedBytes } from '#domain/publishing/edited-text.ts';
 import { isKey, isPortableKey } from '#domain/buckets/buckets.ts';
-import type { AccountQueryError } from '#domain/account/queries.ts';
-import { count, type Count } from '#domain/base/count.ts';
 import { type StreamKey, streamPlace } from '#domain/base/ids.ts';
-import type { OpError } from '#domain/session/access/errors.ts';
-import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 import { useKeptState } from '#state/stored/kept-input.ts';
 import { Button } from '#ui/button.tsx';
 import { Dialog } from '#ui/dialog.tsx';
@@ -24,8 +19,10 @@ import { GuardedButton } from '#flows/guard/guarded-button.tsx';
 import { named, useQuestion } from '#flows/guard/questions.ts';
 import { NewVersionNotice } from '#flows/new-version-notice.tsx';
 import { BodyFileField } from '#flows/publishing/body-file-field.tsx';
-import { describeQueryFailure } from '#flows/account/failure-text.ts';
 import { keptFile } from '#flows/publishing/kept-file.ts';
+import { sequenceOf } from '#flows/messages/messages-search-params.ts';
+import { BothValues, ConflictView, Lifetime } from './key-value.tsx';
+import { describeKeyFailure, useKeyWrite, type KeyConflict, type SeenValue } from './use-key-write.ts';
 
 /** Maximum bytes shown in the text field. More would freeze the page. */
 const maxTextBytes = 256 * 1024;
@@ -41,59 +38,60 @@ const keyInput = v.object({
   expected: v.string(),
 });
 
-export interface KeyWriteDialogProps {
+interface KeyWriteDialogProps {
   readonly stream: StreamKey;
   /** Empty if the user is to type the key. */
   readonly name: string;
-  /** The current value; `null` if there is none. */
-  readonly current: Uint8Array | null;
-  /** The key's current revision; 0 if it does not exist. */
-  readonly revision: Count;
-  /** When that was written. */
-  readonly at?: ServerMs | undefined;
+  /** `null`: the key has no value. */
+  readonly current: SeenValue | null;
   readonly onClose: () => void;
 }
 
-/** Writes a value. The input is kept if the write is rejected, since another client may have written first. */
-export function KeyWriteDialog({ stream, name, current, revision, at, onClose }: KeyWriteDialogProps) {
+const editableText = (seen: SeenValue | null) =>
+  seen === null || seen.value.length > maxTextBytes ? null : textOf(seen.value);
+
+function inputFrom(key: string, seen: SeenValue | null): v.InferOutput<typeof keyInput> {
+  const text = editableText(seen);
+  const isTextMissing = seen !== null && text === null;
+  return { key, value: text ?? '', isTextMissing, type: '', file: null, expected: String(seen?.revision ?? 0) };
+}
+
+/** Writes a value. If another client has written first, the input is kept and shown beside that client's value. */
+export function KeyWriteDialog({ stream, name, current, onClose }: KeyWriteDialogProps) {
   const { t } = useTranslation();
   const form = useId();
-  const ask = useRunAccountQuery();
   const question = useQuestion({ bucket: stream });
-  const text = current === null || current.length > maxTextBytes ? null : textOf(current);
-  const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => {
-    const isTextMissing = current !== null && text === null;
-    return { key: name, value: text ?? '', isTextMissing, type: '', file: null, expected: String(revision) };
-  });
+  const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => inputFrom(name, current));
   const change = (part: Partial<typeof input>) => setInput((before) => ({ ...before, ...part }));
   const { key, value, isTextMissing, type, file, expected } = input;
   const { account, name: streamName } = streamPlace(stream);
   const origin = { account, subject: subjectOfKey(streamName, key), headers: [] };
   const encoded = useEncoded(account, file === null ? type : '', value);
-  const [seen] = useState({ revision, at });
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<AccountQueryError | OpError | null>(null);
-  const isNumber = /^\d{0,19}$/.test(expected.trim());
-  const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
+  const [startedWith, startWith] = useState(current);
+  // After a reload, the input is there before the value, and may be based on an older one.
+  const opened = String(current?.revision) === expected ? current : startedWith;
+  const seen = String(opened?.revision) === expected ? opened : null;
+  const { write, isBusy, problem, conflict, forgetConflict } = useKeyWrite(stream, onClose);
+  /** The input that was given up for another client's value stays in view, to be made again. */
+  const [givenUp, setGivenUp] = useState<KeyConflict | null>(null);
+  const theirs = conflict?.theirs ?? null;
+  const ttl = (theirs ?? opened)?.ttl;
+  const fault = isKey(key) ? undefined : t('buckets:keys.keyInvalid');
   const refused = lacksContent(file) ? t('client:file.lacking') : encoded?.ok === false ? encoded.error : fault;
 
-  const write = async () => {
-    if (busy) return;
-    setBusy(true);
-    setProblem(null);
-    const typed = current === null || file !== null ? bodyOf(value, file) : editedBytes(current, text ?? '', value);
-    const bytes = encoded?.ok ? encoded.value : typed;
-    const wanted = expected.trim() === '' ? null : count(BigInt(expected.trim()));
-    const seenAt = wanted === seen.revision && seen.at !== undefined && { seenAt: seen.at };
-    const answer = await ask('keyWrite', {
-      stream,
-      key,
-      ...seenAt,
-      write: { kind: 'put', value: bytes, revision: wanted },
-    });
-    setBusy(false);
-    if (answer.ok) onClose();
-    else setProblem(answer.error);
+  const submit = () => {
+    const typed =
+      opened === null || file !== null
+        ? bodyOf(value, file)
+        : editedBytes(opened.value, editableText(opened) ?? '', value);
+    const replaced = conflict === null ? (seen ?? { revision: sequenceOf(expected) ?? 0 }) : theirs;
+    void write(key, encoded?.ok ? encoded.value : typed, replaced, ttl);
+  };
+  const startOver = () => {
+    startWith(theirs);
+    setGivenUp(conflict);
+    setInput(() => inputFrom(key, theirs));
+    forgetConflict();
   };
 
   return (
@@ -107,21 +105,36 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
         <>
           <Button onClick={onClose}>{t('buckets:cancel')}</Button>
           <GuardedButton
-            type="submit"
+            // Enter does not overwrite another client's value.
+            type={theirs === null ? 'submit' : 'button'}
             form={form}
-            look="primary"
+            look={theirs === null ? 'primary' : 'normal'}
             refused={refused}
             question={() => question('keyPut', 'guard:keyWrite.put', { name: named(key) })}
-            onConfirm={() => void write()}
+            onConfirm={submit}
           >
-            {t(busy ? 'buckets:keys.writing' : 'buckets:keys.put')}
+            {t(
+              isBusy
+                ? 'buckets:keys.writing'
+                : theirs === null
+                  ? 'buckets:keys.put'
+                  : 'buckets:keys.conflict.overwrite',
+            )}
           </GuardedButton>
+          {theirs !== null && (
+            // It appears where the button for writing was, so the rest of a double click must not count.
+            <Button autoFocus look="primary" onClick={({ detail }) => detail <= 1 && startOver()}>
+              {t('buckets:keys.conflict.edit')}
+            </Button>
+          )}
         </>
       }
     >
       <form id={form} noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
         <NewVersionNotice />
-        {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
+        {problem !== null && <Notice tone="crit" announce title={describeKeyFailure(t, problem)} />}
+        {conflict !== null && <ConflictView stream={stream} name={key} conflict={conflict} />}
+        {conflict === null && givenUp !== null && <BothValues stream={stream} name={key} conflict={givenUp} />}
         {name === '' ? (
           <TextField
             label={t('buckets:keys.key')}
@@ -129,7 +142,12 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
             value={key}
             {...(isKey(key) && !isPortableKey(key) ? { hint: t('buckets:keys.notPortable') } : {})}
             error={key === '' || isKey(key) ? undefined : t('buckets:keys.keyInvalid')}
-            onChange={(event) => change({ key: event.target.value })}
+            onChange={(event) => {
+              // What was seen of one key says nothing about another.
+              change({ key: event.target.value, expected: '0', isTextMissing: false });
+              startWith(null);
+              forgetConflict();
+            }}
           />
         ) : (
           <KeyValues items={[{ label: t('buckets:keys.key'), value: <Name text={name} className="type-mono" /> }]} />
@@ -143,10 +161,10 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
           {...(isTextMissing ? { hint: t('buckets:keys.notText') } : {})}
           onChange={(event) => change({ value: event.target.value })}
         />
-        {current !== null && type === '' && file === null && (
+        {opened !== null && type === '' && file === null && (
           <EditAsJson
             {...origin}
-            body={current}
+            body={opened.value}
             onEdit={(chosen, json) => change({ type: chosen, value: json, isTextMissing: false })}
           />
         )}
@@ -154,14 +172,7 @@ export function KeyWriteDialog({ stream, name, current, revision, at, onClose }:
           <EncodingField {...origin} type={type} encoded={encoded} onType={(chosen) => change({ type: chosen })} />
         )}
         <BodyFileField label={t('buckets:keys.file')} file={file} onFile={(chosen) => change({ file: chosen })} />
-        <TextField
-          label={t('buckets:keys.expected')}
-          inputMode="numeric"
-          hint={t('buckets:keys.expectedHint')}
-          value={expected}
-          error={isNumber ? undefined : t('client:publish.numberInvalid')}
-          onChange={(event) => change({ expected: event.target.value })}
-        />
+        <Lifetime stream={stream} ttl={ttl} />
       </form>
     </Dialog>
   );

@@ -7,6 +7,7 @@ import { useMay } from '#state/sign-in/use-person.ts';
 import { formatBytes, formatBytesParts, formatCount } from '#text/format.ts';
 import { literal, shorten } from '#text/literal.ts';
 import { fullName } from '#text/name-label.ts';
+import { formatMoment } from '#text/locale.ts';
 import { Button } from '#ui/button.tsx';
 import { KeyValues } from '#ui/key-values.tsx';
 import { Panel } from '#ui/panel.tsx';
@@ -14,7 +15,6 @@ import { useTranslation } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
 import { named, useQuestion } from '#flows/guard/questions.ts';
 import { ConfirmDialog } from '#flows/account/confirm-dialog.tsx';
-import { formatModified } from './modified-text.ts';
 import { useMirrorRefusal } from './use-mirror-refusal.ts';
 
 export interface ObjectPanelProps {
@@ -32,7 +32,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const question = useQuestion({ bucket: stream });
   const asMirror = useMirrorRefusal(stream);
   const [toDelete, setToDelete] = useState<Pick<ListedObject, 'revision' | 'modified'> | null>(null);
-  const { entry, name, misnamed, more, description, size, chunks, digest, modified, metadata, headers, link } = object;
+  const { entry, name, misnamed, more, description, size, chunks, digest, at, metadata, headers, link } = object;
   const isBusy = download.view.state === 'running' || download.view.state === 'starting';
   const pairs = [...Object.entries(metadata), ...headers];
   return (
@@ -49,7 +49,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
               label: t('buckets:objects.digest'),
               value: <span className="type-mono wrap-anywhere">{literal(digest)}</span>,
             },
-            { label: t('buckets:objects.modified'), value: formatModified(modified) },
+            { label: t('buckets:objects.modified'), value: formatMoment(at) },
             ...(misnamed
               ? [{ label: t('buckets:objects.misnamedLabel'), value: t('buckets:objects.misnamedBody') }]
               : []),

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import { mayStart } from '#contract/job-rights.ts';
-import type { ObjectRow } from '#domain/buckets/buckets.ts';
+import type { ListedObject } from '#domain/buckets/buckets.ts';
 import { bucketOf } from '#domain/base/bucket-names.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { useOwnConnection } from '#state/account/use-access.ts';
-import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
+import { useAccountQuery, useAccountQueryWithLast } from '#state/account/use-account-query.ts';
 import { useJob } from '#state/actions/use-job.ts';
 import { useRights } from '#state/sign-in/use-person.ts';
 import { useKeptState } from '#state/stored/kept-input.ts';
@@ -13,6 +13,7 @@ import { searchText, useClusterKey, usePageSearch } from '#state/use-page-search
 import { formatBytes, formatCount } from '#text/format.ts';
 import { literal } from '#text/literal.ts';
 import { joinSentences } from '#text/locale.ts';
+import { formatMoment } from '#text/locale.ts';
 import { paths } from '#text/paths.ts';
 import { Button, ButtonLink } from '#ui/button.tsx';
 import { sortOf, sortText, type Column } from '#ui/data-table/column.ts';
@@ -30,7 +31,6 @@ import { nameInWidth } from '#widgets/text-width.ts';
 import { StreamGone } from '#flows/stream-gone.tsx';
 import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
 import { describeQueryFailure } from '#flows/account/failure-text.ts';
-import { formatModified } from './modified-text.ts';
 import { ObjectPanel } from './object-panel.tsx';
 import { OrphanedChunksNotice } from './orphaned-chunks.tsx';
 import { Transfers } from './transfers.tsx';
@@ -141,7 +141,13 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
               onSort={(sort) => set({ sort: sortText(sort) })}
               filter={at.filter}
               filterText={({ name, description }) => `${name} ${description}`}
-              empty={<EmptyState title={t(`buckets:objects.${emptyStateKey(found === null ? null : rows.length)}`)} />}
+              empty={
+                found?.objects.length === 0 ? (
+                  <NoObjects stream={stream} bucket={bucket} />
+                ) : (
+                  <EmptyState title={t(`buckets:objects.${found === null ? 'unknown' : 'noneFiltered'}`)} />
+                )
+              }
             />
           )}
         </Panel>
@@ -160,13 +166,23 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   );
 }
 
-/** Reports "no objects" only after the store has been read. */
-function emptyStateKey(known: number | null) {
-  if (known === null) return 'unknown';
-  return known === 0 ? 'none' : 'noneFiltered';
+/** A mirror, or a store that was restored under another name, may keep its objects under the subjects of its origin. */
+function NoObjects({ stream, bucket }: { readonly stream: StreamKey; readonly bucket: string }) {
+  const { t } = useTranslation();
+  const first = useAccountQuery(
+    'message',
+    { stream, at: { kind: 'next', subject: '$O.*.M.>', seq: 1 } },
+    { keep: false },
+  );
+  const origin = (first?.ok === true ? first.value?.subject.split('.')[1] : undefined) ?? bucket;
+  return (
+    <EmptyState
+      title={origin === bucket ? t('buckets:objects.none') : t('buckets:objects.storedAs', { origin: literal(origin) })}
+    />
+  );
 }
 
-function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
+function objectColumns(t: Translate): readonly Column<ListedObject>[] {
   return [
     {
       id: 'name',
@@ -208,9 +224,9 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
       width: '11rem',
       priority: 3,
       first: 'descending',
-      compare: (a, b) => (a.modified < b.modified ? -1 : Number(a.modified > b.modified)),
-      value: ({ modified }) => exportedTime(Date.parse(modified)),
-      cell: ({ modified }) => <span className="text-text-2">{formatModified(modified)}</span>,
+      compare: (a, b) => a.at - b.at,
+      value: ({ at }) => exportedTime(at),
+      cell: ({ at }) => <span className="text-text-2">{formatMoment(at)}</span>,
     },
   ];
 }

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, useStore } from 'zustand';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
+import { serverMs } from '#domain/base/time.ts';
 import type { ListedObject } from '#domain/buckets/buckets.ts';
 import { ok } from '#lib/result.ts';
 import { invalidateAccountQuery } from '#state/account/use-account-query.ts';
@@ -70,13 +71,15 @@ async function show(at: (revision: number) => ReactNode) {
 
 const objectAt = (revision: number): ListedObject => ({
   ...{ entry: 'YQ==', name: 'a', misnamed: false, description: '', size: 0, chunks: 0, digest: '', modified: '' },
-  ...{ metadata: {}, headers: [], more: 0, link: null, revision },
+  ...{ metadata: {}, headers: [], more: 0, link: null, revision, at: serverMs(0) },
 });
 const press = async (text: string) => fireEvent.click(await screen.findByText(text, {}, { timeout: 30_000 }));
 const type = (label: string) => fireEvent.change(screen.getByLabelText(label), { target: { value: 'a' } });
 
 it.each(['Delete', 'Purge'])('%s… holds the revision of the key that was shown', async (verb) => {
-  const { writes, overtake } = await show(() => <KeyPanel stream={stream} name="a" revision={null} isConnected />);
+  const { writes, overtake } = await show(() => (
+    <KeyPanel stream={stream} name="a" revision={null} isConnected onClose={() => undefined} />
+  ));
   await press(`${verb}…`);
   overtake();
   await vi.waitFor(() => expect(screen.getByTestId('key-value').dataset['revision']).toBe('2'), 30_000);

@@ -2,6 +2,7 @@ import type { MessageListItem } from '#domain/messages/reading/messages.ts';
 import { literalContent } from '#text/literal.ts';
 import { Chip } from '#ui/chip.tsx';
 import { useTranslation } from '#ui/translate.ts';
+import { markClass } from '#widgets/messages/marked.tsx';
 
 const oneLine = (text: string) => literalContent(text.replace(/\s+/g, ' '));
 
@@ -17,7 +18,7 @@ export function MatchText({ match }: { readonly match: NonNullable<MessageListIt
       )}
       <bdi className="type-mono text-text-2">
         {oneLine(match.before)}
-        <mark className="bg-accent/20 font-semibold text-text underline">{oneLine(match.found)}</mark>
+        <mark className={markClass}>{oneLine(match.found)}</mark>
         {oneLine(match.after)}
       </bdi>
     </>

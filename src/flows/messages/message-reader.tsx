@@ -1,33 +1,31 @@
 import { MessageBody } from './protobuf/message-body.tsx';
-import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
-import { useCallback, useEffect, useRef, type Ref } from 'react';
+import { ChevronDown, ChevronRight, ChevronUp } from 'lucide-react';
+import { use, useCallback, useEffect, useRef } from 'react';
 import { type StreamMessage as StoredMessage, fieldsOf } from '#domain/messages/reading/messages.ts';
 import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey, accountInKey } from '#domain/base/ids.ts';
 import { invalidateAccountQuery, useAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
 import { formatBytes, formatBytesParts, formatCount } from '#text/format.ts';
-import { literal } from '#text/literal.ts';
-import { formatExact, joinFacts } from '#text/locale.ts';
+import { literal, shorten } from '#text/literal.ts';
+import { formatMoment } from '#text/locale.ts';
 import { Button, IconButton } from '#ui/button.tsx';
-import { KeyValues } from '#ui/key-values.tsx';
 import { isTyping } from '#ui/keys.ts';
 import { Message } from '#ui/message.tsx';
 import { Notice } from '#ui/notice.tsx';
-import { Panel } from '#ui/panel.tsx';
 import { saveFile } from '#ui/save-file.ts';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { Age } from '#widgets/age.tsx';
 import { HexView } from '#widgets/messages/hex-view.tsx';
+import { Marked, MarksContext } from '#widgets/messages/marked.tsx';
 import { Name } from '#widgets/name.tsx';
 import { RepublishLink } from '#flows/publishing/republish-link.tsx';
 import { CommandButton } from '#flows/command-button.tsx';
 import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
 import type { MessageListRow } from './message-rows.ts';
+import { SidePane } from './split-view.tsx';
 
 interface MessageReaderProps {
-  /** The part that scrolls, which can take the focus. */
-  readonly ref: Ref<HTMLDivElement>;
   readonly stream: StreamKey;
   readonly seq: Count;
   /** The adjacent list, which the keyboard shortcuts step through. */
@@ -39,8 +37,8 @@ interface MessageReaderProps {
   readonly onEnd?: (() => void) | undefined;
 }
 
-/** Shows one full message: its subject, timestamp, headers and body. */
-export function MessageReader({ ref, stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
+/** Shows one full message beside its list. */
+export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
   const { t } = useTranslation();
   const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
   const { previous, next, isLast } = neighbours(rows, seq);
@@ -48,13 +46,13 @@ export function MessageReader({ ref, stream, seq, rows, onSelect, onChanged, onE
   useEffect(() => {
     if (isLast) onEnd?.();
   }, [isLast, onEnd]);
+  const isStored = answer?.ok === true && answer.value !== null;
   return (
-    <Panel
-      className="min-h-60 flex-[4] overflow-hidden"
-      title={t('messages:message')}
-      meta={formatCount(seq)}
-      padding="none"
-      right={
+    <SidePane
+      testId="reader"
+      title={t('messages:numbered', { seq: formatCount(seq) })}
+      onClose={() => onSelect(null)}
+      tools={
         <>
           <IconButton
             label={t('messages:previous')}
@@ -70,38 +68,26 @@ export function MessageReader({ ref, stream, seq, rows, onSelect, onChanged, onE
           >
             <ChevronDown size={16} aria-hidden />
           </IconButton>
-          <IconButton label={t('ui:close')} onClick={() => onSelect(null)}>
-            <X size={16} aria-hidden />
-          </IconButton>
         </>
       }
-    >
-      <div
-        ref={ref}
-        tabIndex={-1}
-        className="flex min-h-0 flex-1 flex-col gap-4 overflow-y-auto p-3 focus-visible:focus-ring-inset"
-        data-testid="reader"
-        aria-live="polite"
-      >
-        <MessageContent stream={stream} seq={seq} answer={answer} />
-        <div className="flex shrink-0 flex-wrap justify-end gap-2">
-          {answer?.ok === true && answer.value !== null && <RepublishLink stream={stream} seq={seq} size="small" />}
+      actions={
+        <>
+          {isStored && <RepublishLink stream={stream} seq={seq} />}
           <CommandButton
-            size="small"
-            command={
-              answer?.ok === true && answer.value !== null
-                ? { kind: 'messageDelete', stream, sequence: seq, erase: false }
-                : null
-            }
+            command={isStored ? { kind: 'messageDelete', stream, sequence: seq, erase: false } : null}
             name={`${streamPlace(stream).name} ${formatCount(seq)}`}
             onSent={() => {
               invalidateAccountQuery('message');
               onChanged();
             }}
           />
-        </div>
+        </>
+      }
+    >
+      <div className="flex flex-col gap-3" aria-live="polite">
+        <MessageContent stream={stream} seq={seq} answer={answer} />
       </div>
-    </Panel>
+    </SidePane>
   );
 }
 
@@ -129,61 +115,40 @@ function MessageDetails({ message, stream }: { readonly message: StoredMessage; 
     saveFile(new Blob([new Uint8Array(bytes)]), `${streamPlace(stream).name}-${String(message.seq)}${ending}`);
   return (
     <>
-      <KeyValues
-        items={[
-          { label: t('messages:subject'), value: <Name text={subject} className="type-mono break-all" /> },
-          {
-            label: t('messages:stored'),
-            value: (
-              <Message
-                id="messages:storedAt"
-                values={{ time: formatExact(time) }}
-                elements={{
-                  age: (
-                    <span className="text-text-3">
-                      <Age at={time} ago />
-                    </span>
-                  ),
-                }}
-              />
-            ),
-            title: literal(timeText),
-          },
-          { label: t('messages:size'), value: formatBytes(body.length), title: formatBytesParts(body.length).exact },
-        ]}
-      />
-      <Headers headers={headers} />
-      <section className="flex shrink-0 flex-col gap-2">
+      <p className="type-small flex flex-wrap gap-x-3 gap-y-0.5 text-text-2">
+        <Name text={subject} className="type-mono break-all text-text" />
+        <span title={literal(timeText)}>
+          <Message
+            id="messages:storedAt"
+            values={{ time: formatMoment(time) }}
+            elements={{ age: <Age at={time} ago /> }}
+          />
+        </span>
+        <span title={formatBytesParts(body.length).exact}>{formatBytes(body.length)}</span>
+      </p>
+      {body.length === 0 ? (
+        <p className="text-text-2">{t('messages:body.none')}</p>
+      ) : (
+        <MessageBody
+          key={String(message.seq)}
+          account={accountInKey(stream)}
+          subject={subject}
+          headers={fieldsOf(headers)}
+          body={opened?.kind === 'opened' ? opened.bytes : body}
+          onDownload={() => file(body, '.bin')}
+        />
+      )}
+      {opened !== null && (
         <div className="flex flex-wrap items-center justify-between gap-2">
-          <h3 className="type-label text-text-3">{t('messages:body.title')}</h3>
-          <Button size="small" disabled={body.length === 0} onClick={() => file(body, '.bin')}>
-            <Download size={14} aria-hidden />
-            {t('messages:body.download')}
-          </Button>
+          <DecompressionNote opened={opened} packed={body.length} />
+          {opened.kind === 'opened' && (
+            <Button size="small" onClick={() => file(opened.bytes, '.opened')}>
+              {t('messages:body.downloadOpened')}
+            </Button>
+          )}
         </div>
-        {body.length === 0 ? (
-          <p className="text-text-2">{t('messages:body.none')}</p>
-        ) : (
-          <>
-            {opened !== null && <DecompressionNote opened={opened} packed={body.length} />}
-            <MessageBody
-              key={String(message.seq)}
-              account={accountInKey(stream)}
-              subject={subject}
-              headers={fieldsOf(headers)}
-              body={opened?.kind === 'opened' ? opened.bytes : body}
-            />
-            {opened?.kind === 'opened' && (
-              <div>
-                <Button size="small" onClick={() => file(opened.bytes, '.opened')}>
-                  <Download size={14} aria-hidden />
-                  {t('messages:body.downloadOpened')}
-                </Button>
-              </div>
-            )}
-          </>
-        )}
-      </section>
+      )}
+      <Headers headers={headers} isFolded />
     </>
   );
 }
@@ -205,37 +170,50 @@ function DecompressionNote({
   return <p className="text-text-2">{t(opened.whole ? 'messages:body.opened' : 'messages:body.openedPart', sizes)}</p>;
 }
 
-export function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
+/** Folded headers open if they hold the text that was searched for. */
+export function Headers({
+  headers,
+  isFolded = false,
+}: Pick<StoredMessage, 'headers'> & { readonly isFolded?: boolean }) {
   const { t } = useTranslation();
-  if (headers.kind === 'unreadable') {
-    return (
-      <section className="flex shrink-0 flex-col gap-2">
-        <h3 className="type-label text-text-3">{t('messages:headers.title')}</h3>
-        <p className="text-warn-ink">{t('messages:headers.unreadable')}</p>
-        <HexView bytes={headers.block} />
-      </section>
-    );
-  }
-  if (headers.fields.length === 0) return null;
+  const sought = use(MarksContext).text;
+  const fields = fieldsOf(headers);
+  if (headers.kind === 'read' && fields.length === 0) return null;
+  const isFound = fields.some((field) => sought?.test(field.join(': ')));
   return (
-    <section className="flex shrink-0 flex-col gap-1">
-      <h3 className="type-label text-text-3">
-        {joinFacts([t('messages:headers.title'), formatCount(headers.fields.length)])}
-      </h3>
-      <dl className="type-mono grid max-h-60 grid-cols-[fit-content(50%)_1fr] gap-x-4 gap-y-1 overflow-y-auto">
-        {headers.fields.map(([name, value], index) => (
-          // Header names may repeat, and their order is part of the message.
-          <div key={`${String(index)} ${name}`} className="contents">
-            <dt className="break-all text-text-3">
-              <bdi>{literal(name)}</bdi>
-            </dt>
-            <dd className="min-w-0 break-all">
-              <bdi>{literal(value)}</bdi>
-            </dd>
-          </div>
-        ))}
-      </dl>
-    </section>
+    <details open={!isFolded || isFound || headers.kind === 'unreadable'} className="group/headers shrink-0">
+      <summary className="flex min-h-7 cursor-pointer list-none items-center gap-1.5">
+        <ChevronRight size={14} aria-hidden className="shrink-0 text-text-3 group-open/headers:rotate-90" />
+        <span className="shrink-0">{t('messages:headers.title')}</span>
+        <bdi className="type-small ml-auto truncate pl-4 text-text-3 group-open/headers:hidden">
+          {shorten(literal(fields.map(([name]) => name).join(', ')), 200)}
+        </bdi>
+      </summary>
+      {headers.kind === 'unreadable' ? (
+        <>
+          <p className="text-warn-ink">{t('messages:headers.unreadable')}</p>
+          <HexView bytes={headers.block} />
+        </>
+      ) : (
+        <dl className="type-mono grid grid-cols-[fit-content(50%)_1fr] gap-x-4 gap-y-1 pl-5">
+          {fields.map(([name, value], index) => (
+            // Header names may repeat, and their order is part of the message.
+            <div key={`${String(index)} ${name}`} className="contents">
+              <dt className="break-all text-text-3">
+                <bdi>
+                  <Marked text={literal(name)} />
+                </bdi>
+              </dt>
+              <dd className="min-w-0 break-all">
+                <bdi>
+                  <Marked text={literal(value)} />
+                </bdi>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </details>
   );
 }
 

@@ -1,13 +1,12 @@
 import { BodyPreview } from './protobuf/body-preview.tsx';
 import type { AccountId } from '#domain/base/ids.ts';
-import { useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import type { Preview } from '#domain/messages/bodies/preview.ts';
-import type { StreamFacts, MessageListItem } from '#domain/messages/reading/messages.ts';
-import { add, subtract, type Count } from '#domain/base/count.ts';
+import type { StreamFacts, MessageListItem, Order } from '#domain/messages/reading/messages.ts';
+import { add, compare, subtract, type Count } from '#domain/base/count.ts';
 import { formatBytes, formatCount } from '#text/format.ts';
 import type { Column } from '#ui/data-table/column.ts';
 import { DataTable } from '#ui/data-table/data-table.tsx';
-import { EmptyState } from '#ui/empty-state.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { Age } from '#widgets/age.tsx';
 import { PreviewText } from '#widgets/messages/preview-text.tsx';
@@ -15,7 +14,6 @@ import { exportedTime } from '#widgets/exported.ts';
 import { Name } from '#widgets/name.tsx';
 import { MatchText } from './match-text.tsx';
 import type { MessageListRow } from './message-rows.ts';
-import type { MessagesSearch } from './messages-search-params.ts';
 
 interface MessageTableProps {
   readonly account: AccountId;
@@ -23,45 +21,51 @@ interface MessageTableProps {
   readonly selected: Count | null;
   readonly href: (message: string) => string;
   readonly onEnd?: (() => void) | undefined;
-  readonly search: MessagesSearch;
   readonly state: StreamFacts;
+  readonly empty: ReactNode;
+  /** That of the rows. */
+  readonly order: Order;
+  readonly onOrder: (order: Order) => void;
 }
+
+const bySequence = (a: MessageListRow, b: MessageListRow) => compare(firstOf(a), firstOf(b));
+const firstOf = (row: MessageListRow) => (row.kind === 'message' ? row.message.seq : row.from);
 
 /** Lists messages and the gaps between them. */
-export function MessageTable({ account, rows, selected, href, onEnd, search, state }: MessageTableProps) {
+export function MessageTable({
+  account,
+  rows,
+  selected,
+  href,
+  onEnd,
+  state,
+  empty,
+  order,
+  onOrder,
+}: MessageTableProps) {
   const { t } = useTranslation();
-  const columns = useMemo(() => messageColumns(t, account), [t, account]);
-  return (
-    <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
-      <DataTable
-        name="messages"
-        isPartial={rows.filter(({ kind }) => kind === 'message').length < state.messages}
-        fill
-        label={t('messages:title')}
-        rows={rows}
-        columns={columns}
-        rowKey={(row) => row.key}
-        rowHref={(row) => (row.kind === 'message' ? href(String(row.message.seq)) : undefined)}
-        rowTone={(row) => (row.kind !== 'message' ? 'silent' : row.message.seq === selected ? 'selected' : 'normal')}
-        rowData={(row) => ({ 'data-testid': `${row.kind}-row` })}
-        onEnd={onEnd}
-        empty={<Empty search={search} state={state} />}
-      />
-    </div>
+  const columns = useMemo(
+    () =>
+      messageColumns(t, account).map((column) => (column.id === 'seq' ? { ...column, compare: bySequence } : column)),
+    [t, account],
   );
-}
-
-function Empty({ search, state }: Pick<MessageTableProps, 'search' | 'state'>) {
-  const { t } = useTranslation();
-  if (state.messages === 0) {
-    const body = state.mirrorOf === null ? t('messages:empty.body') : t('messages:empty.mirror');
-    return <EmptyState title={t('messages:empty.title')}>{body}</EmptyState>;
-  }
-  if (search.live === 'on') return <EmptyState title={t('messages:live.none')} />;
   return (
-    <EmptyState title={search.subject === '' ? t('messages:empty.here') : t('messages:empty.filtered')}>
-      {t('messages:empty.hereBody', { first: formatCount(state.firstSeq), last: formatCount(state.lastSeq) })}
-    </EmptyState>
+    <DataTable
+      name="messages"
+      isPartial={rows.filter(({ kind }) => kind === 'message').length < state.messages}
+      fill
+      label={t('messages:title')}
+      rows={rows}
+      columns={columns}
+      sort={{ column: 'seq', direction: order === 'newest' ? 'descending' : 'ascending' }}
+      onSort={({ direction }) => onOrder(direction === 'descending' ? 'newest' : 'oldest')}
+      rowKey={(row) => row.key}
+      rowHref={(row) => (row.kind === 'message' ? href(String(row.message.seq)) : undefined)}
+      rowTone={(row) => (row.kind !== 'message' ? 'silent' : row.message.seq === selected ? 'selected' : 'normal')}
+      rowData={(row) => ({ 'data-testid': `${row.kind}-row` })}
+      onEnd={onEnd}
+      empty={empty}
+    />
   );
 }
 
@@ -74,7 +78,7 @@ export function messageColumns(t: Translate, account: AccountId): readonly Colum
       align: 'end',
       value: {
         kind: ({ kind }) => kind,
-        seq: (row) => (row.kind === 'message' ? row.message.seq : row.from),
+        seq: firstOf,
         last_seq: (row) => (row.kind === 'message' ? null : row.to),
       },
       cell: (row) => <span className="type-mono">{sequenceText(row)}</span>,
@@ -82,7 +86,7 @@ export function messageColumns(t: Translate, account: AccountId): readonly Colum
     {
       id: 'subject',
       header: t('messages:subject'),
-      width: 'minmax(8rem, 2fr)',
+      width: 'minmax(8rem, 1fr)',
       value: (row) => (row.kind === 'message' ? row.message.subject : null),
       names: { subject: (row) => (row.kind === 'message' ? row.message.subject : null) },
       cell: (row) =>
@@ -95,7 +99,7 @@ export function messageColumns(t: Translate, account: AccountId): readonly Colum
     {
       id: 'time',
       header: t('messages:age'),
-      width: '7rem',
+      width: '5rem',
       align: 'end',
       priority: 2,
       // Compares server time with the browser's clock, so clock skew affects the age.
@@ -114,7 +118,7 @@ export function messageColumns(t: Translate, account: AccountId): readonly Colum
     {
       id: 'preview',
       header: t('messages:preview'),
-      width: 'minmax(10rem, 3fr)',
+      width: 'minmax(10rem, 4fr)',
       priority: 2,
       value: {
         preview: (row) => (row.kind === 'message' ? previewText(row.message.preview) : null),

@@ -1,229 +1,169 @@
-import { useCallback, useState } from 'react';
-import type { MessagePage } from '#domain/messages/reading/messages.ts';
-import type { Count } from '#domain/base/count.ts';
+import { RefreshCw } from 'lucide-react';
+import { useCallback, useState, type ReactNode } from 'react';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
-import { serverMs } from '#domain/base/time.ts';
 import { isSubject } from '#domain/base/subjects.ts';
-import { useAccountQuery } from '#state/account/use-account-query.ts';
+import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 import { usePageSearch } from '#state/use-page-search.ts';
-import { formatCount } from '#text/format.ts';
-import { Button } from '#ui/button.tsx';
-import { TableSkeleton } from '#ui/data-table/table-skeleton.tsx';
+import { Button, IconButton } from '#ui/button.tsx';
 import { EmptyState } from '#ui/empty-state.tsx';
-import { useTranslation, type Translate } from '#ui/translate.ts';
-import { Age } from '#widgets/age.tsx';
-import { CommandButton } from '#flows/command-button.tsx';
+import { Mark } from '#ui/mark.tsx';
+import { useTranslation } from '#ui/translate.ts';
 import { StreamGone, useIncarnation } from '#flows/stream-gone.tsx';
 import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
-import { MessagePanes, type MessagesPartProps } from './message-panes.tsx';
-import type { MessageListRow } from './message-rows.ts';
-import { messagesSearch, sequenceOf, type MessagesSearch } from './messages-search-params.ts';
-import { MessagesToolbar } from './messages-toolbar.tsx';
-import { RangePanel } from './range-panel.tsx';
-import { SearchView } from './search-view.tsx';
-import { maxListedMessages, useMessagePages, type ListQuery, type MessageList } from './use-message-pages.ts';
-import { useTail } from './use-tail.ts';
+import { FilterBar } from './filter-bar.tsx';
+import type { Filter } from './filters.ts';
+import { ListedMessages, LiveMessages, Unloaded } from './message-lists.tsx';
+import { MessagesMenu } from './messages-menu.tsx';
+import { endsOf, messagesSearch, type RangeEnds } from './messages-search-params.ts';
+import { positionOf } from './position.ts';
+import { readRange, type HeldRange } from './read-range.ts';
+import { SaveRun, type SaveRequest } from './save-run.tsx';
+import { SearchRun, type SearchTerms } from './search-run.tsx';
+import { ListPane, SplitView } from './split-view.tsx';
+import { usePaged, type PageLoadError } from './use-paged.ts';
 
-/** Browses a stream's messages: a list from any position, and the selected message. */
+/** Browses and searches a stream's messages, beside the one that is open. */
 export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
+  return <MessagesOf key={stream} stream={stream} />;
+}
+
+function MessagesOf({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
-  const place = streamPlace(stream);
+  const ask = useRunAccountQuery();
   const [search, set] = usePageSearch(messagesSearch);
   const incarnation = useIncarnation(stream);
-  const start = useStart(stream, search);
-  const isValidFilter = search.subject === '' || isSubject(search.subject);
-  // Incremented to reload the list: on request, and after any change whatever its outcome.
-  const [reloadCount, setReloadCount] = useState(0);
-  const onChanged = useCallback(() => setReloadCount((before) => before + 1), []);
+  // Not in the address, which ends up in histories, logs and shared links.
+  const [terms, setTerms] = useState<SearchTerms>({});
+  const [refreshes, setRefreshes] = useState(0);
+  // After any change, whatever its outcome, a list is read again. A search may be long, and is not.
+  const [changes, setChanges] = useState(0);
+  const onChanged = useCallback(() => setChanges((before) => before + 1), []);
+  const [found, setFound] = useState<SaveRequest | null>(null);
+  const [saving, setSaving] = useState<{ readonly number: number; readonly request: SaveRequest } | null>(null);
+  const [problem, setProblem] = useState<PageLoadError | 'empty' | null>(null);
+  const { subject, order } = search;
+  const ends = endsOf(search);
+  const isSearch = terms.text !== undefined || terms.field !== undefined;
+  const isLive = search.live === 'on' && !isSearch;
+  const setEnds = (change: Partial<RangeEnds>) =>
+    set({ ...(search.seq + search.time !== '' && ends), ...change, seq: '', time: '', live: '' });
+  const change = (kind: Filter['kind'], filter?: Filter) => {
+    setProblem(null);
+    if (kind === 'subject') set({ subject: filter?.text ?? '' });
+    else if (kind === 'first' || kind === 'last') setEnds({ [kind]: filter?.text ?? '' });
+    else {
+      setTerms((before) => ({ ...before, [kind]: filter }));
+      set({ message: '', live: '' });
+    }
+  };
+  const withRange = async (act: (chosen: SaveRequest) => void) => {
+    const read = await readRange(ask, stream, ends);
+    const range = read.ok ? read.value.range : null;
+    setProblem(!read.ok ? read.error : range === null ? 'empty' : null);
+    if (range !== null) act({ range: { ...range, stream, filter: subject }, search: null });
+  };
+  const filters = [
+    { kind: 'subject', text: subject } as const,
+    ...[terms.text, terms.field].filter((term) => term !== undefined),
+    ...(['first', 'last'] as const).map((kind) => ({ kind, text: ends[kind] })),
+  ].filter(({ text }) => text !== '');
+  const isBadEnd = [ends.first, ends.last].some((end) => end !== '' && positionOf(end, 0) === null);
+  const fault = subject !== '' && !isSubject(subject) ? 'badSubject' : isBadEnd ? 'badPosition' : null;
   const common = { stream, search, set, onChanged } as const;
+  const key = [subject, ends.first, ends.last, refreshes, incarnation].join('\n');
+  const bar = (
+    <>
+      <div className="flex flex-wrap items-center justify-end gap-1.5">
+        <FilterBar
+          {...{ stream, filters }}
+          start={isSearch || order === 'oldest' ? 'first' : 'last'}
+          onFilter={(filter) => change(filter.kind, filter)}
+          onRemove={change}
+        />
+        {!isSearch && (
+          <Button
+            look={isLive ? 'normal' : 'quiet'}
+            aria-pressed={isLive}
+            onClick={() => set({ live: isLive ? '' : 'on', first: '', last: '', seq: '', time: '', order: 'newest' })}
+          >
+            {isLive && <Mark tone="ok" size={10} />}
+            {t('messages:live.label')}
+          </Button>
+        )}
+        <IconButton label={t('messages:refresh')} onClick={() => setRefreshes(refreshes + 1)}>
+          <RefreshCw size={14} aria-hidden />
+        </IconButton>
+        {fault === null && (
+          <MessagesMenu
+            {...{ stream, subject, onChanged }}
+            matches={isSearch ? (found?.search?.sequences.length ?? 0) : null}
+            withChosen={(act) => (found === null ? void withRange(act) : act(found))}
+            onSave={(request) => setSaving((before) => ({ number: (before?.number ?? 0) + 1, request }))}
+          />
+        )}
+      </div>
+      {problem === 'empty' ? (
+        <p role="alert" className="text-warn-ink">
+          {t('messages:empty.range')}
+        </p>
+      ) : (
+        problem !== null && (
+          <AccountQueryErrorNotice
+            problem={problem}
+            account={streamPlace(stream).account}
+            onConnected={() => setProblem(null)}
+          />
+        )
+      )}
+      {saving !== null && <SaveRun key={saving.number} {...saving.request} onClose={() => setSaving(null)} />}
+    </>
+  );
   return (
     <>
       <StreamGone stream={stream} />
-      <div className="flex flex-wrap items-end justify-between gap-2 *:first:min-w-0 *:first:grow *:first:basis-64">
-        <MessagesToolbar search={search} set={set} onAgain={onChanged} />
-        <CommandButton
-          command={{
-            kind: 'streamPurge',
-            stream,
-            filter: search.subject === '' || !isValidFilter ? null : search.subject,
-            upToSequence: null,
-            keep: null,
-          }}
-          name={place.name}
-          onSent={onChanged}
-        />
-      </div>
-      {!isValidFilter ? (
-        <EmptyState title={t('messages:badSubject')}>{t('messages:badSubjectBody')}</EmptyState>
-      ) : search.find === 'on' ? (
-        <SearchView key={[stream, incarnation].join('\n')} {...common} />
-      ) : search.live === 'on' ? (
-        <Live key={[stream, search.subject, incarnation].join('\n')} {...common} />
-      ) : start.kind === 'looking' ? (
-        <TableSkeleton label={t('ui:loading')} lines={10} />
-      ) : start.kind === 'failed' ? (
-        <AccountQueryErrorNotice problem={start.problem} account={place.account} />
-      ) : start.kind === 'none' ? (
-        <EmptyState
-          title={t('messages:noneSince')}
-          action={<Button onClick={() => set({ time: '' })}>{t('messages:showNewest')}</Button>}
-        />
-      ) : (
-        <Listed
-          key={[stream, search.order, search.subject, String(start.seq), reloadCount, incarnation].join('\n')}
-          {...common}
-          query={{ stream, order: search.order, filter: search.subject, from: start.seq }}
-        />
-      )}
+      <SplitView bar={bar}>
+        {fault !== null ? (
+          <ListPane>
+            <EmptyState title={t(`messages:${fault}`)}>{t(`messages:${fault}Body`)}</EmptyState>
+          </ListPane>
+        ) : isSearch ? (
+          <WithRange key={[key, termsKey(terms)].join('\n')} stream={stream} ends={ends}>
+            {(held) => <SearchRun {...common} {...{ held, terms, setEnds }} onFound={setFound} />}
+          </WithRange>
+        ) : isLive ? (
+          <LiveMessages key={key} {...common} setEnds={setEnds} />
+        ) : ends.first === '' && ends.last === '' ? (
+          <ListedMessages key={[key, order, changes].join('\n')} {...common} setEnds={setEnds} held={null} />
+        ) : (
+          <WithRange key={[key, order, changes].join('\n')} stream={stream} ends={ends}>
+            {(held) => <ListedMessages {...common} {...{ held, setEnds }} />}
+          </WithRange>
+        )}
+      </SplitView>
     </>
   );
 }
 
-/** Returns where the list starts: the sequence in the URL, or the sequence stored at the time in the URL. */
-function useStart(stream: StreamKey, { seq, time }: MessagesSearch) {
-  const ms = time === '' ? NaN : Date.parse(time);
-  const enabled = !Number.isNaN(ms);
-  const found = useAccountQuery('sequenceAt', { stream, time: serverMs(enabled ? ms : 0) }, { enabled, keep: false });
-  if (!enabled) return { kind: 'at', seq: sequenceOf(seq) } as const;
-  if (found === null) return { kind: 'looking' } as const;
-  if (!found.ok) return { kind: 'failed', problem: found.error } as const;
-  return found.value === null ? ({ kind: 'none' } as const) : ({ kind: 'at', seq: found.value } as const);
+const termsKey = ({ text, field }: SearchTerms) => JSON.stringify([text, field?.text, field?.type]);
+
+interface WithRangeProps {
+  readonly stream: StreamKey;
+  readonly ends: RangeEnds;
+  readonly children: (held: HeldRange) => ReactNode;
 }
 
-function Listed({ query, ...common }: MessagesPartProps & { readonly query: ListQuery }) {
-  const { t } = useTranslation();
-  const list = useMessagePages(query);
-  const { account } = streamPlace(common.stream);
-  if (list.last === null) {
-    return list.failure === null ? (
-      <TableSkeleton label={t('ui:loading')} lines={10} />
-    ) : (
-      <AccountQueryErrorNotice problem={list.failure} account={account} onRetry={list.more} />
-    );
-  }
-  return (
-    <Body
-      {...common}
-      rows={list.rows}
-      last={list.last}
-      onEnd={list.more}
-      status={<ListStatus list={list} {...common} />}
-      problem={
-        list.failure !== null && (
-          <AccountQueryErrorNotice problem={list.failure} account={account} onRetry={list.more} />
-        )
-      }
-    />
+/** Looks a range up once. Another range needs another instance. */
+function WithRange({ stream, ends: { first, last }, children }: WithRangeProps) {
+  const ask = useRunAccountQuery();
+  const read = useCallback(
+    (_: unknown, signal: AbortSignal) => readRange(ask, stream, { first, last }, signal),
+    [ask, stream, first, last],
   );
-}
-
-function ListStatus({ list, search, set }: Pick<MessagesPartProps, 'search' | 'set'> & { readonly list: MessageList }) {
-  const { t } = useTranslation();
-  const { last, messages, loading } = list;
-  if (last === null) return null;
-  const isFull = messages >= maxListedMessages;
-  return (
-    <>
-      <span data-testid="listed">{t('messages:count', { count: messages })}</span>
-      <span>
-        {loading ? t('ui:loading') : isFull ? t('messages:ended.many') : describeListEnd(t, last, search.order)}
-      </span>
-      {!loading && (isFull || last.ended !== 'end') && (
-        <Button size="small" onClick={isFull ? () => set({ seq: String(last.next), time: '' }) : list.more}>
-          {t('messages:loadMore')}
-        </Button>
-      )}
-    </>
+  const { pages, failure, readFrom } = usePaged(read, null);
+  const [held] = pages;
+  return held === undefined ? (
+    <Unloaded stream={stream} failure={failure} onRetry={() => readFrom(null)} />
+  ) : (
+    children(held)
   );
-}
-
-function describeListEnd(t: Translate, { ended, next }: MessagePage, order: MessagesSearch['order']): string {
-  switch (ended) {
-    case 'full':
-      return '';
-    case 'end':
-      return t(order === 'newest' ? 'messages:ended.oldest' : 'messages:ended.newest');
-    case 'bytes':
-      return t('messages:ended.bytes');
-    case 'requests':
-      return t('messages:ended.requests', { seq: formatCount(next) });
-  }
-}
-
-/** Shows new messages at the top, and holds them back while the user has scrolled down. */
-function Live(common: MessagesPartProps) {
-  const { t } = useTranslation();
-  const tail = useTail(common.stream, common.search.subject, true);
-  const [held, hold] = useState<readonly MessageListRow[] | null>(null);
-  const onScroll = useCallback(
-    (top: number) => hold((before) => (top < 32 ? null : (before ?? tail.rows))),
-    [tail.rows],
-  );
-  const { account } = streamPlace(common.stream);
-  const problem = tail.failure !== null && <AccountQueryErrorNotice problem={tail.failure} account={account} />;
-  if (tail.last === null) return problem || <TableSkeleton label={t('ui:loading')} lines={10} />;
-  const rows = held ?? tail.rows;
-  const waiting = held === null ? 0 : newer(tail.rows, held);
-  return (
-    <Body
-      {...common}
-      rows={rows}
-      last={tail.last}
-      onScroll={onScroll}
-      problem={problem}
-      status={
-        <>
-          <span>{t(tail.failure === null ? 'messages:live.on' : 'messages:live.failing')}</span>
-          {waiting > 0 && (
-            <Button size="small" onClick={() => hold(null)}>
-              {t('messages:live.waiting', { count: waiting })}
-            </Button>
-          )}
-        </>
-      }
-    />
-  );
-}
-
-function newer(rows: readonly MessageListRow[], held: readonly MessageListRow[]): number {
-  const at = rows.findIndex(({ key }) => key === held[0]?.key);
-  return at < 0 ? rows.length : at;
-}
-
-interface MessagesBodyProps extends MessagesPartProps {
-  readonly rows: readonly MessageListRow[];
-  readonly last: MessagePage;
-  readonly onEnd?: () => void;
-  readonly onScroll?: (top: number) => void;
-  readonly status: React.ReactNode;
-  readonly problem: React.ReactNode;
-}
-
-function Body({ last, status, problem, ...panes }: MessagesBodyProps) {
-  const { t } = useTranslation();
-  const { stream, rows, set } = panes;
-  return (
-    <>
-      {problem}
-      <RangePanel
-        stream={stream}
-        state={last.state}
-        at={firstOf(rows)}
-        onJump={(seq) => set({ seq: String(seq), time: '', live: '' })}
-      />
-      <MessagePanes {...panes} state={last.state}>
-        <div className="type-small flex min-h-8 flex-wrap items-center gap-x-3 gap-y-1 pt-1 text-text-3">
-          <p role="status" aria-label={t('messages:status')} className="flex flex-wrap items-center gap-x-3 gap-y-1">
-            {status}
-            <span>{t(`messages:from.${last.from}`)}</span>
-          </p>
-          <Age at={last.state.asOf} ago />
-        </div>
-      </MessagePanes>
-    </>
-  );
-}
-
-function firstOf(rows: readonly MessageListRow[]): Count | null {
-  return rows.find((row) => row.kind === 'message')?.message.seq ?? null;
 }

@@ -14,8 +14,8 @@ describe('a typed position', () => {
   });
 
   it('can be a relative time, or a date and time', () => {
-    expect(positionOf('15m', now)).toEqual({ kind: 'time', time: now - 900_000 });
-    expect(positionOf('2 h ago', now)).toEqual({ kind: 'time', time: now - 7_200_000 });
+    expect(positionOf('15m', now)).toEqual({ kind: 'time', time: now - 900_000, isAge: true });
+    expect(positionOf('2 h ago', now)).toEqual({ kind: 'time', time: now - 7_200_000, isAge: true });
     expect(positionOf('2026-11-21T01:03:00Z', now)).toEqual({ kind: 'time', time: Date.UTC(2026, 10, 21, 1, 3) });
     expect(positionOf('2026-11-21 01:03', now)).toEqual({ kind: 'time', time: Date.parse('2026-11-21T01:03') });
   });

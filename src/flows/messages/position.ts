@@ -6,7 +6,7 @@ import { sequenceOf } from './messages-search-params.ts';
 export type Position =
   | { readonly kind: 'sequence'; readonly seq: Count }
   /** In ms since 1970. */
-  | { readonly kind: 'time'; readonly time: number };
+  | { readonly kind: 'time'; readonly time: number; readonly isAge?: true };
 
 export type RangeSide = 'first' | 'last';
 
@@ -22,7 +22,7 @@ export function positionOf(text: string, now: number, side: RangeSide = 'first')
   if (seq !== null) return { kind: 'sequence', seq };
   const [, amount, unit] = /^(\d{1,6})\s*([smhd])(?: ago)?$/.exec(trimmed) ?? [];
   if (amount !== undefined && unit !== undefined)
-    return { kind: 'time', time: now - Number(amount) * (units[unit] ?? 0) };
+    return { kind: 'time', time: now - Number(amount) * (units[unit] ?? 0), isAge: true };
   const time = timeOf(trimmed, side);
   return Number.isNaN(time) ? null : { kind: 'time', time };
 }

@@ -4,7 +4,7 @@ import type { DeletedMap, StreamFacts } from '#domain/messages/reading/messages.
 import { add, approximate, subtract, type Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { useAccountQuery } from '#state/account/use-account-query.ts';
-import { formatBytes, formatCount } from '#text/format.ts';
+import { formatCount } from '#text/format.ts';
 import { Button } from '#ui/button.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { RangeStrip } from '#widgets/range-strip.tsx';
@@ -34,30 +34,28 @@ export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
   const stepOf = (seq: Count) =>
     Math.round((approximate(subtract(seq, state.firstSeq)) / Math.max(approximate(span), 1)) * steps);
   return (
-    <section aria-label={t('messages:range.title')} className="flex shrink-0 flex-col gap-1">
-      <RangeStrip
-        bins={known?.map.kind === 'listed' ? known.map.bins : []}
-        step={Math.min(Math.max(stepOf(at ?? state.lastSeq), 0), steps)}
-        steps={steps}
-        label={t('messages:range.goTo')}
-        formatStep={(step) => formatCount(seqAt(step))}
-        onGo={(step) => onJump(seqAt(step))}
-      />
-      <p className="type-small flex flex-wrap gap-x-3 text-text-2" data-testid="range">
-        <span>
-          {t('messages:range.span', { first: formatCount(state.firstSeq), last: formatCount(state.lastSeq) })}
-        </span>
-        <span>{t('messages:range.messages', { count: state.messages, bytes: formatBytes(state.bytes) })}</span>
-        {state.deleted > 0 && (
-          <span>
-            {t(known?.map.kind === 'tooMany' ? 'messages:range.deletedTooMany' : 'messages:range.deleted', {
-              count: state.deleted,
-            })}
-          </span>
-        )}
-        {lost > 0 && <span className="text-crit-ink">{t('messages:range.lost', { count: lost })}</span>}
-        {known !== null && <Ranges known={known} onJump={onJump} />}
-      </p>
+    <section
+      aria-label={t('messages:range.title')}
+      data-testid="range"
+      className="ml-auto flex flex-wrap items-center justify-end gap-x-3"
+    >
+      <div className="flex items-center gap-2">
+        {formatCount(state.firstSeq)}
+        <div className="w-[14cqw] min-w-24">
+          <RangeStrip
+            bins={known?.map.kind === 'listed' ? known.map.bins : []}
+            step={Math.min(Math.max(stepOf(at ?? state.lastSeq), 0), steps)}
+            steps={steps}
+            label={t('messages:range.goTo')}
+            formatStep={(step) => formatCount(seqAt(step))}
+            onGo={(step) => onJump(seqAt(step))}
+          />
+        </div>
+        {formatCount(state.lastSeq)}
+      </div>
+      {state.deleted > 0 && <span>{t('messages:deleted', { count: state.deleted })}</span>}
+      {lost > 0 && <span className="text-crit-ink">{t('messages:range.lost', { count: lost })}</span>}
+      {known !== null && <Ranges known={known} onJump={onJump} />}
     </section>
   );
 }

@@ -3,7 +3,6 @@ import { sequencesBefore, type RangeArgs } from '#domain/messages/reading/messag
 import { add, compare, subtract } from '#domain/base/count.ts';
 import { streamPlace } from '#domain/base/ids.ts';
 import { formatBytes, formatCount } from '#text/format.ts';
-import { literal } from '#text/literal.ts';
 import { joinSentences } from '#text/locale.ts';
 import { Bar } from '#ui/bar.tsx';
 import { Button } from '#ui/button.tsx';
@@ -39,9 +38,8 @@ export function RunStatus({ testId, range, run, title, notes, warnings, children
   const unread = t('messages:run.unread', { first: formatCount(next), last: formatCount(range.to) });
   const facts = [
     ...(covered > 0 ? [read] : []),
-    ...(range.filter === '' ? [] : [t('messages:run.filter', { filter: literal(range.filter) })]),
     ...notes,
-    ...(progress.usedReplicas ? [t('messages:from.copies')] : []),
+    ...(progress.usedReplicas ? [t('messages:fromReplica')] : []),
     ...(isRunning && run.restMs > 0 ? [t('messages:run.yielding')] : []),
   ];
   const missing = [
@@ -51,10 +49,11 @@ export function RunStatus({ testId, range, run, title, notes, warnings, children
   ];
   return (
     <div className="flex shrink-0 flex-col gap-1.5" data-testid={testId} data-state={state}>
-      <div className="flex flex-wrap items-center gap-2">
-        <p role="status" className="type-strong mr-auto">
+      <div className="flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1">
+        <p role="status" className="type-strong">
           {title}
         </p>
+        <p className="type-small grow basis-48 wrap-anywhere text-text-3">{joinSentences(facts)}</p>
         {(isRunning || state === 'stopped' || state === 'paused' || state === 'failed') && (
           <Button {...sharedFocus} size="small" onClick={isRunning ? run.stop : run.resume}>
             {t(isRunning ? 'client:stop' : 'messages:run.resume')}
@@ -63,7 +62,6 @@ export function RunStatus({ testId, range, run, title, notes, warnings, children
         {children}
       </div>
       {state !== 'done' && <Bar label={unread} used={covered} limit={sequencesBefore(add(range.to, 1), range.from)} />}
-      <p className="type-small wrap-anywhere text-text-2">{joinSentences(facts)}</p>
       {missing.length > 0 && <p className="type-small text-warn-ink">{joinSentences(missing)}</p>}
       {failure !== null && (
         <AccountQueryErrorNotice

@@ -1,3 +1,4 @@
+import { X } from 'lucide-react';
 import { useEffect, useEffectEvent } from 'react';
 import {
   isCompleteFile,
@@ -11,7 +12,8 @@ import { streamPlace } from '#domain/base/ids.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 import { beginWork } from '#state/actions/work-in-progress.ts';
 import { formatBytes } from '#text/format.ts';
-import { Button } from '#ui/button.tsx';
+import { literal } from '#text/literal.ts';
+import { Button, IconButton } from '#ui/button.tsx';
 import { saveFile } from '#ui/save-file.ts';
 import { useTranslation } from '#ui/translate.ts';
 import { RunStatus } from './run-status.tsx';
@@ -24,7 +26,7 @@ export interface SaveRequest {
 }
 
 /** Saves messages as JSON lines. A complete file is saved at once, an incomplete one only on request. */
-export function SaveRun({ range, search }: SaveRequest) {
+export function SaveRun({ range, search, onClose }: SaveRequest & { readonly onClose: () => void }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const { name } = streamPlace(range.stream);
@@ -62,7 +64,7 @@ export function SaveRun({ range, search }: SaveRequest) {
       range={range}
       run={run}
       title={t(`messages:save.${phase}`)}
-      notes={[]}
+      notes={range.filter === '' ? [] : [t('messages:run.filter', { filter: literal(range.filter) })]}
       warnings={[
         ...(run.state === 'full' ? [t('messages:save.full', { limit: formatBytes(maxSavedBytes) })] : []),
         ...(removed > 0 ? [t('messages:run.expired', { count: removed })] : []),
@@ -73,6 +75,11 @@ export function SaveRun({ range, search }: SaveRequest) {
         <Button size="small" onClick={save}>
           {t(isComplete ? 'messages:save.again' : 'messages:save.anyway')}
         </Button>
+      )}
+      {!isRunning && (
+        <IconButton label={t('ui:close')} onClick={onClose}>
+          <X size={14} aria-hidden />
+        </IconButton>
       )}
     </RunStatus>
   );

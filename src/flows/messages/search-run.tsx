@@ -1,107 +1,144 @@
-import { useReplay } from './use-replay.ts';
-import { useMemo, type ReactNode } from 'react';
+import { useEffect, useMemo } from 'react';
+import { streamPlace } from '#domain/base/ids.ts';
+import { typeByRules } from '#domain/messages/protobuf/type-rules.ts';
 import {
   maxMatches,
   sequencesBefore,
-  type RangeArgs,
   type SearchFindings,
   type SearchStep,
+  type Sought,
 } from '#domain/messages/reading/message-search.ts';
+import type { MessageListItem, SequenceRange, StreamFacts } from '#domain/messages/reading/messages.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
-import { literal, shorten } from '#text/literal.ts';
+import { useSchemas } from '#state/messages/use-schemas.ts';
+import { literal } from '#text/literal.ts';
 import { Button } from '#ui/button.tsx';
+import { EmptyState } from '#ui/empty-state.tsx';
 import { useTranslation } from '#ui/translate.ts';
-import { toMessageRows, type MessageListRow } from './message-rows.ts';
+import { MarksContext, type BodyMarks } from '#widgets/messages/marked.tsx';
+import type { FieldFilter, TextFilter } from './filters.ts';
+import { ListedMessages, NoMessages, type MessageListProps } from './message-lists.tsx';
+import { MessagePanes } from './message-panes.tsx';
+import { toMessageRows } from './message-rows.ts';
+import type { HeldRange } from './read-range.ts';
 import { RunStatus } from './run-status.tsx';
 import type { SaveRequest } from './save-run.tsx';
-import type { SearchTerms } from './use-search-terms.ts';
 import { useRangeRun } from './use-range-run.ts';
 
-export interface SearchRequest extends SearchTerms {
-  readonly range: RangeArgs;
+/** A match has all of them. */
+export interface SearchTerms {
+  readonly text?: TextFilter | undefined;
+  readonly field?: FieldFilter | undefined;
 }
 
-interface SearchRunProps {
-  readonly request: SearchRequest;
-  readonly onSearch: (request: SearchRequest) => void;
-  readonly onSave: (request: SaveRequest) => void;
-  /** Lists the matches. */
-  readonly children: (rows: readonly MessageListRow[]) => ReactNode;
+interface SearchProps extends MessageListProps {
+  readonly terms: SearchTerms;
+  /** Reports the matches whenever the search stands still, and otherwise `null`. */
+  readonly onFound: (found: SaveRequest | null) => void;
 }
 
-/** Runs one search, and says what it has and has not searched. */
-export function SearchRun({ request, onSearch, onSave, children }: SearchRunProps) {
+/** Runs one search, lists its matches, and says what it has and has not searched. */
+export function SearchRun({ held, ...props }: SearchProps & { readonly held: HeldRange }) {
+  const sought = props.terms.text ?? props.terms.field?.sought;
+  if (held.range === null || sought === undefined) return <ListedMessages {...props} held={held} />;
+  return <Matches {...props} sought={sought} sequences={held.range} facts={held.state} />;
+}
+
+interface MatchesProps extends SearchProps {
+  readonly sought: Sought;
+  readonly sequences: SequenceRange;
+  readonly facts: StreamFacts;
+}
+
+function Matches({ sought, sequences, facts, terms, onFound, setEnds, ...common }: MatchesProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
-  const replay = useReplay();
-  const { range, sought, label, isOtherType } = request;
+  const { stream, search } = common;
+  const { text, field } = terms;
+  const { rules } = useSchemas(streamPlace(stream).account);
+  const range = useMemo(() => ({ ...sequences, stream, filter: search.subject }), [sequences, stream, search.subject]);
+  // The engine knows only field numbers, so it also finds them in messages that a rule gives another type.
+  const isOfType = ({ subject, start }: MessageListItem) =>
+    !field?.type || (typeByRules(rules, { subject, headers: start?.headers ?? [] }) ?? field.type) === field.type;
+  const both = text && field && { field: field.sought };
   const run = useRangeRun<SearchStep, SearchFindings>(() => ({
     range,
-    nothing: { matches: [], misfits: 0, unopened: 0 },
+    nothing: { matches: [], misfits: 0, unopened: 0, hasField: false },
     step: (from, { matches }, signal) =>
-      ask('messageSearch', { ...range, from, sought, wanted: maxMatches - matches.length }, signal),
+      ask('messageSearch', { ...range, from, sought, ...both, wanted: maxMatches - matches.length }, signal),
     merge: (found, step) => {
-      const added = step.matches.filter((match) => isOtherType?.(match) !== true);
+      const added = step.matches.filter(isOfType);
       return {
         matches: added.length === 0 ? found.matches : [...found.matches, ...added],
         misfits: found.misfits + step.misfits,
         unopened: found.unopened + step.unopened,
+        hasField: found.hasField || step.hasField,
       };
     },
     isFull: ({ matches }) => matches.length >= maxMatches,
   }));
   const { state, progress } = run;
-  const { matches, misfits, unopened } = run.found;
-  const rows = useMemo(() => toMessageRows(matches, 'oldest', false), [matches]);
+  const { matches, misfits, unopened, hasField } = run.found;
+  const { order } = search;
+  const rows = useMemo(
+    () => toMessageRows(order === 'newest' ? matches.toReversed() : matches, order, false),
+    [matches, order],
+  );
+  const marks = useMemo(() => marksOf({ text, field }), [text, field]);
   const { next, messages, expired } = progress;
   const gaps = range.filter === '' ? sequencesBefore(next, range.from) - messages - expired : 0;
   const isComplete = state === 'done' && expired === 0 && unopened === 0;
-  const phase = state === 'running' ? 'running' : isComplete ? 'complete' : 'incomplete';
+  const isRunning = state === 'running';
+  useEffect(() => {
+    if (isRunning) return;
+    onFound({ range, search: { sequences: matches.map(({ seq }) => seq), isComplete } });
+    return () => onFound(null);
+  }, [isRunning, isComplete, matches, range, onFound]);
+  const title = t(`messages:find.${isRunning ? 'running' : isComplete ? 'complete' : 'incomplete'}`, {
+    count: matches.length,
+  });
+  const empty =
+    state === 'done' && messages === 0 ? (
+      <NoMessages {...common} state={facts} />
+    ) : field !== undefined && !hasField && messages > 0 ? (
+      <EmptyState title={t('messages:find.noField', { name: literal(field.path), count: messages })}>
+        {field.type === null && t('messages:find.noFieldBody')}
+      </EmptyState>
+    ) : (
+      <EmptyState title={title} />
+    );
   return (
-    <>
-      <RunStatus
-        testId="search-status"
-        range={range}
-        run={run}
-        title={t(`messages:find.${phase}`, { count: matches.length, text: shorten(literal(label), 60) })}
-        notes={[
-          ...(gaps > 0 ? [t('messages:find.gaps', { count: gaps })] : []),
-          ...(misfits > 0 ? [t(`messages:find.misfits.${sought.kind}`, { count: misfits })] : []),
-        ]}
-        warnings={[
-          ...(state === 'full' ? [t('messages:find.full', { max: maxMatches })] : []),
-          ...(expired > 0 ? [t('messages:run.expired', { count: expired })] : []),
-          ...(unopened > 0 ? [t('messages:find.unopened', { count: unopened })] : []),
-        ]}
-      >
-        {state === 'full' && (
-          <Button size="small" onClick={() => onSearch({ ...request, range: { ...range, from: next } })}>
-            {t('messages:find.rest')}
-          </Button>
-        )}
-        {state !== 'running' && matches.length > 0 && (
-          <Button
-            size="small"
-            onClick={() => onSave({ range, search: { sequences: matches.map(({ seq }) => seq), isComplete } })}
-          >
-            {t('messages:save.matches')}
-          </Button>
-        )}
-        {state !== 'running' && matches.length > 0 && replay && (
-          <Button
-            size="small"
-            onClick={() =>
-              replay(
-                range,
-                matches.map(({ seq }) => seq),
-              )
-            }
-          >
-            {t('failures:replayMatches')}
-          </Button>
-        )}
-      </RunStatus>
-      {rows.length > 0 && children(rows)}
-    </>
+    <MarksContext value={marks}>
+      <MessagePanes {...common} rows={rows} state={facts} empty={empty}>
+        <RunStatus
+          testId="search-status"
+          range={range}
+          run={run}
+          title={title}
+          notes={[
+            ...(gaps > 0 ? [t('messages:find.gaps', { count: gaps })] : []),
+            ...(misfits > 0 ? [t(`messages:find.misfits.${(field?.sought ?? sought).kind}`, { count: misfits })] : []),
+          ]}
+          warnings={[
+            ...(state === 'full' ? [t('messages:find.full', { max: maxMatches })] : []),
+            ...(expired > 0 ? [t('messages:run.expired', { count: expired })] : []),
+            ...(unopened > 0 ? [t('messages:find.unopened', { count: unopened })] : []),
+          ]}
+        >
+          {state === 'full' && (
+            <Button size="small" onClick={() => setEnds({ first: String(next) })}>
+              {t('messages:find.rest')}
+            </Button>
+          )}
+        </RunStatus>
+      </MessagePanes>
+    </MarksContext>
   );
+}
+
+function marksOf({ text, field }: SearchTerms): BodyMarks {
+  return {
+    text: text ? new RegExp(`(${RegExp.escape(text.text)})`, text.matchCase ? 'u' : 'iu') : null,
+    field: field ? { name: field.path.split('.').at(-1) ?? '', value: field.value } : null,
+  };
 }

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
-import type { MessagePage, Order } from '#domain/messages/reading/messages.ts';
-import type { Count } from '#domain/base/count.ts';
+import type { MessagePage, Order, SequenceRange } from '#domain/messages/reading/messages.ts';
+import { compare, type Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
 import { toMessageRows, type MessageListRow } from './message-rows.ts';
@@ -10,26 +10,29 @@ import { usePaged, type PageLoadError } from './use-paged.ts';
 const pageSize = 100;
 export const maxListedMessages = 10_000;
 
-export interface ListQuery {
+interface ListQuery {
   readonly stream: StreamKey;
   readonly order: Order;
   readonly filter: string;
-  readonly from: Count | null;
+  /** `null`: the whole stream. */
+  readonly range: SequenceRange | null;
 }
 
-export interface MessageList {
+interface MessageList {
   readonly rows: readonly MessageListRow[];
   readonly messages: number;
   /** The last page loaded; `null` if none yet. */
   readonly last: MessagePage | null;
   readonly failure: PageLoadError | null;
   readonly loading: boolean;
+  readonly isAtEnd: boolean;
   /** Loads the next page or retries the failed one. */
   readonly more: () => void;
 }
 
 /** Loads messages page by page for one query. To change the query, remount the component with a new `key`. */
-export function useMessagePages({ stream, order, filter, from }: ListQuery): MessageList {
+export function useMessagePages({ stream, order, filter, range }: ListQuery): MessageList {
+  const from = (order === 'newest' ? range?.to : range?.from) ?? null;
   const ask = useRunAccountQuery();
   const read = useCallback(
     (start: Count | null, signal: AbortSignal) =>
@@ -37,15 +40,21 @@ export function useMessagePages({ stream, order, filter, from }: ListQuery): Mes
     [ask, stream, order, filter],
   );
   const { pages, failure, loading, readFrom } = usePaged<MessagePage>(read, from);
-  const rows = useMemo(() => {
-    const messages = pages.flatMap((page) => page.messages);
-    return toMessageRows(messages, order, filter === '' || filter === '>');
-  }, [pages, order, filter]);
-  const messages = pages.reduce((sum, page) => sum + page.messages.length, 0);
+  const listed = useMemo(
+    () => pages.flatMap((page) => page.messages).filter(({ seq }) => isWithin(range, seq)),
+    [pages, range],
+  );
+  const rows = useMemo(() => toMessageRows(listed, order, filter === '' || filter === '>'), [listed, order, filter]);
+  const messages = listed.length;
   const last = pages.at(-1) ?? null;
+  const isAtEnd = last !== null && (last.ended === 'end' || !isWithin(range, last.next));
   const more = useCallback(() => {
     if (last === null) readFrom(from);
-    else if (last.ended !== 'end' && messages < maxListedMessages) readFrom(last.next);
-  }, [last, from, messages, readFrom]);
-  return { rows, messages, last, failure, loading, more };
+    else if (!isAtEnd && messages < maxListedMessages) readFrom(last.next);
+  }, [last, isAtEnd, from, messages, readFrom]);
+  return { rows, messages, last, failure, loading, isAtEnd, more };
+}
+
+function isWithin(range: SequenceRange | null, seq: Count): boolean {
+  return range === null || (compare(range.from, seq) <= 0 && compare(seq, range.to) <= 0);
 }

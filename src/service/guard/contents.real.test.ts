@@ -77,7 +77,8 @@ it('cuts a list of keys that fills its budget, and refuses one that finds the bu
     let grants = 21;
     const grow = () => (grants-- > 0 ? null : ({ kind: 'overBudget', of: 'account', limitBytes } as const));
     const lease = { grow, turn: () => Promise.resolve(), release: () => undefined };
-    const list = new WatchedKeys({ transport, place: { api: '$JS.API', bucket: 'b' }, clock }, '>', lease);
+    const readName = () => Promise.resolve({ ok: true, value: 'b' } as const);
+    const list = new WatchedKeys({ transport, place: { api: '$JS.API', bucket: 'b' }, clock, readName }, '>', lease);
     const left = new AbortController();
     const followed = list.follow(() => undefined, left.signal);
     await list.filled;

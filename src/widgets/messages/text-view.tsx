@@ -2,10 +2,10 @@ import { useMemo, useRef } from 'react';
 import { maxTextBytes } from '#domain/messages/bodies/body-format.ts';
 import { wrapText } from '#domain/messages/bodies/text-lines.ts';
 import { textOf } from '#domain/messages/bodies/utf8.ts';
-import { literalContent } from '#text/literal.ts';
 import { useTranslation } from '#ui/translate.ts';
 import { useWidth } from '#ui/use-width.ts';
 import { VirtualLines } from '#ui/virtual-lines.tsx';
+import { Marked } from './marked.tsx';
 
 /** The character width of `type-mono`, in px. */
 const characterWidth = 7.2;
@@ -22,7 +22,7 @@ export function TextView({ bytes }: { readonly bytes: Uint8Array }) {
   const lines = useMemo(() => (text === null ? [] : wrapText(text.replaceAll('\t', '    '), columns)), [text, columns]);
   if (text === null) {
     return (
-      <p className="text-text-2">
+      <p className="p-2 text-text-2">
         {t(bytes.length > maxTextBytes ? 'messages:body.tooLong' : 'messages:body.notUtf8')}
       </p>
     );
@@ -32,7 +32,11 @@ export function TextView({ bytes }: { readonly bytes: Uint8Array }) {
       <VirtualLines
         label={t('messages:body.text')}
         count={lines.length}
-        line={(index) => <bdi>{literalContent(lines[index] ?? '')}</bdi>}
+        line={(index) => (
+          <bdi>
+            <Marked text={lines[index] ?? ''} />
+          </bdi>
+        )}
       />
     </div>
   );

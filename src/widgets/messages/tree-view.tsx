@@ -1,51 +1,45 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { use, useMemo, useState } from 'react';
 import { initialFolds, visibleLines, type BodyLine } from '#domain/messages/bodies/lines.ts';
 import { literalContent } from '#text/literal.ts';
-import { Button } from '#ui/button.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { VirtualLines } from '#ui/virtual-lines.tsx';
+import { markClass, Marked, MarksContext } from './marked.tsx';
 
-const noFolds: ReadonlySet<number> = new Set();
 /** Maximum characters shown of one value. */
 const maxValueLength = 2000;
 
+interface TreeViewProps {
+  readonly lines: readonly BodyLine[];
+  /** Which containers begin folded. `some`: the deep ones of a long value. */
+  readonly folds: 'none' | 'some' | 'all';
+}
+
 /** Shows a structured value line by line, with foldable containers. */
-export function TreeView({ lines }: { readonly lines: readonly BodyLine[] }) {
+export function TreeView({ lines, folds }: TreeViewProps) {
   const { t } = useTranslation();
-  const [folds, setFolds] = useState<{ readonly of: readonly BodyLine[]; readonly set: ReadonlySet<number> } | null>(
-    null,
+  const first = useMemo(
+    () => (folds === 'none' ? new Set<number>() : folds === 'all' ? containers(lines) : initialFolds(lines)),
+    [lines, folds],
   );
-  const first = useMemo(() => initialFolds(lines), [lines]);
-  const folded = folds?.of === lines ? folds.set : first;
+  const [changed, setChanged] = useState({ from: first, set: first });
+  const folded = changed.from === first ? changed.set : first;
   const visible = useMemo(() => visibleLines(lines, folded), [lines, folded]);
   const toggle = (index: number) => {
     const set = new Set(folded);
     if (!set.delete(index)) set.add(index);
-    setFolds({ of: lines, set });
+    setChanged({ from: first, set });
   };
   return (
-    <div className="flex min-h-0 flex-col gap-2">
-      {lines.length > 3 && (
-        <div className="flex gap-2">
-          <Button size="small" look="quiet" onClick={() => setFolds({ of: lines, set: noFolds })}>
-            {t('messages:body.expandAll')}
-          </Button>
-          <Button size="small" look="quiet" onClick={() => setFolds({ of: lines, set: containers(lines) })}>
-            {t('messages:body.collapseAll')}
-          </Button>
-        </div>
-      )}
-      <VirtualLines
-        label={t('messages:body.structure')}
-        count={visible.length}
-        line={(at) => {
-          const index = visible[at] ?? 0;
-          const line = lines[index];
-          return line && <TreeLine line={line} folded={folded.has(index)} onToggle={() => toggle(index)} />;
-        }}
-      />
-    </div>
+    <VirtualLines
+      label={t('messages:body.structure')}
+      count={visible.length}
+      line={(at) => {
+        const index = visible[at] ?? 0;
+        const line = lines[index];
+        return line && <TreeLine line={line} folded={folded.has(index)} onToggle={() => toggle(index)} />;
+      }}
+    />
   );
 }
 
@@ -64,10 +58,16 @@ interface TreeLineProps {
   readonly onToggle: () => void;
 }
 
-const inks = { text: 'text-ok-ink', number: 'text-busy-ink', word: 'text-warn-ink', bytes: 'text-text-2' } as const;
+export const inks = {
+  text: 'text-ok-ink',
+  number: 'text-busy-ink',
+  word: 'text-warn-ink',
+  bytes: 'text-text-2',
+} as const;
 
 function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: TreeLineProps) {
   const { t } = useTranslation();
+  const { field } = use(MarksContext);
   const canFold = content.kind === 'open' && content.size > 0;
   const end = content.kind === 'open' && content.bracket === '{' ? '}' : ']';
   return (
@@ -90,13 +90,15 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
       )}
       {name !== null && (
         <>
-          <bdi>{literalContent(JSON.stringify(name))}</bdi>
+          <bdi>
+            <Marked text={JSON.stringify(name)} />
+          </bdi>
           <span className="text-text-3">:&nbsp;</span>
         </>
       )}
       {content.kind === 'value' ? (
-        <bdi className={inks[content.type]}>
-          {shown(content.type === 'text' ? JSON.stringify(content.text) : content.text)}
+        <bdi className={field?.name === name && field.value === content.text ? markClass : inks[content.type]}>
+          <Marked text={shown(content.type === 'text' ? JSON.stringify(content.text) : content.text)} />
         </bdi>
       ) : (
         <span className="text-text-3">
@@ -118,5 +120,5 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
 
 /** Truncates very long values; the text view shows them in full. */
 function shown(text: string): string {
-  return literalContent(text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text);
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
 }

@@ -65,7 +65,9 @@ export async function showStored(page: Page, world: World, host: Host, witness: 
   const reader = main.getByTestId('reader');
   for (const [index, text] of texts.entries()) {
     await go('/streams/APP/TEXTS/messages', { message: String(2 * index + 1) });
-    await witness.sees(text, reader, 'messageSubject', 'headerValue', 'body');
+    await witness.sees(text, reader, 'messageSubject', 'body');
+    await reader.getByText('Headers', { exact: true }).click();
+    await witness.sees(text, reader, 'headerValue');
     await witness.reads(text, 'header', () => reader.innerText(), headerName(text));
     await go('/streams/APP/TEXTS/messages', { message: String(2 * index + 2) });
     await witness.reads(text, 'jsonValue', () => reader.innerText(), JSON.stringify(marked(text, 'jsonValue')));

@@ -3,7 +3,10 @@ import { protobufFieldFinder, type SoughtProtobufField } from './find-protobuf-f
 
 export type SoughtField = SoughtJsonField | SoughtProtobufField;
 
-/** Returns a function that says whether a body has the field with the value. `null`: the body has another format. */
-export function fieldFinder(sought: SoughtField): (body: Uint8Array) => boolean | null {
-  return sought.kind === 'json' ? jsonFieldFinder(sought) : protobufFieldFinder(sought);
+/**
+ * Returns a function that says whether a body has the field with the value. `null`: the body has another format.
+ * `onField` is called when a body has the field, with any value.
+ */
+export function fieldFinder(sought: SoughtField, onField: () => void): (body: Uint8Array) => boolean | null {
+  return sought.kind === 'json' ? jsonFieldFinder(sought, onField) : protobufFieldFinder(sought, onField);
 }

@@ -10,15 +10,21 @@ export interface SoughtJsonField {
 
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
-export function jsonFieldFinder({ path, value }: SoughtJsonField): (body: Uint8Array) => boolean | null {
+export function jsonFieldFinder(
+  { path, value }: SoughtJsonField,
+  onField?: () => void,
+): (body: Uint8Array) => boolean | null {
   // `JSON.parse` would round such a number and its neighbours to the same, so numbers are then read as strings.
   const isLong = /^-?\d{16,}$/.test(value);
   const number = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(value) ? Number(value) : NaN;
 
   /** `at`: where the rest of the path starts. Names are compared whole, so one may contain dots itself. */
   const has = (node: unknown, at: number): boolean => {
-    if (typeof node !== 'object' || node === null)
-      return at > path.length && (typeof node === 'number' ? node === number : String(node) === value);
+    if (typeof node !== 'object' || node === null) {
+      if (at <= path.length) return false;
+      onField?.();
+      return typeof node === 'number' ? node === number : String(node) === value;
+    }
     const isList = Array.isArray(node);
     return Object.entries(node).some(([name, child]: [string, unknown]) => {
       const end = at + name.length;

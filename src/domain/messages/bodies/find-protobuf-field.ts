@@ -34,10 +34,13 @@ interface Occurrence {
   readonly data: Uint8Array;
 }
 
-export function protobufFieldFinder({ parents, value }: SoughtProtobufField): (body: Uint8Array) => boolean | null {
+export function protobufFieldFinder(
+  { parents, value }: SoughtProtobufField,
+  onField?: () => void,
+): (body: Uint8Array) => boolean | null {
   const has = (message: Uint8Array, depth: number): boolean | null => {
     const parent = parents[depth];
-    if (parent === undefined) return hasValue(message, value);
+    if (parent === undefined) return hasValue(message, value, onField);
     const isMatch = ({ wireType, data }: Occurrence) =>
       wireType === lengthDelimited && (parent.key === null || hasValue(data, parent.key)) && has(data, depth + 1);
     return occurrences(message, parent.number)?.some(isMatch) ?? null;
@@ -45,9 +48,14 @@ export function protobufFieldFinder({ parents, value }: SoughtProtobufField): (b
   return (body) => has(body, 0);
 }
 
-function hasValue(message: Uint8Array, { number, encodings, isDefault, mayBePacked }: WireValue): boolean | null {
+function hasValue(
+  message: Uint8Array,
+  { number, encodings, isDefault, mayBePacked }: WireValue,
+  onField?: () => void,
+): boolean | null {
   const found = occurrences(message, number);
   if (found === null) return null;
+  if (found.length > 0) onField?.();
   if (isDefault) return found.every(({ data }) => data.every((byte) => byte === 0));
   return found.some(({ wireType, data }) =>
     encodings.some(({ wireType: wanted, bytes }) => {

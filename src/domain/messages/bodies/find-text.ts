@@ -25,7 +25,10 @@ export function textFinder({ text, matchCase }: SearchText): (within: string) =>
   // Unicode folds no other letter to İ.
   const literal = (character: string) => (!matchCase && /[iIİ]/.test(character) ? '[iİ]' : RegExp.escape(character));
   const sought = [...typed, ...escapable.flatMap(escaped)].map((one) => Array.from(one, literal).join(''));
-  const pattern = new RegExp([...new Set(sought)].join('|'), matchCase ? 'u' : 'iu');
+  return excerptFinder(new RegExp([...new Set(sought)].join('|'), matchCase ? 'u' : 'iu'));
+}
+
+export function excerptFinder(pattern: RegExp): (within: string) => Excerpt | null {
   return (within) => {
     const found = pattern.exec(within);
     return found && excerptOf(within, found.index, found.index + found[0].length);

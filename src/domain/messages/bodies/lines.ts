@@ -69,6 +69,13 @@ export class LineWriter {
   }
 }
 
+/** A line as JSON would be written with an indent of two. */
+export function lineText({ depth, name, content, comma }: BodyLine): string {
+  const value =
+    content.kind !== 'value' ? content.bracket : content.type === 'text' ? JSON.stringify(content.text) : content.text;
+  return `${'  '.repeat(depth)}${name === null ? '' : `${JSON.stringify(name)}: `}${value}${comma ? ',' : ''}`;
+}
+
 /** In values with more lines than this, containers below the first two levels start out folded. */
 const unfoldedLines = 400;
 

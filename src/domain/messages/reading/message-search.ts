@@ -1,4 +1,4 @@
-import { add, approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
+import { approximate, compare, max, subtract, type Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { StreamIdentity } from '#domain/cluster/model/identity.ts';
@@ -25,6 +25,8 @@ export type Sought = ({ readonly kind: 'text' } & SearchText) | SoughtField;
 
 export interface SearchStepArgs extends RangeArgs {
   readonly sought: Sought;
+  /** A field that a message with the sought text must have too. */
+  readonly field?: SoughtField;
   /** The step ends with this many matches. */
   readonly wanted: number;
 }
@@ -62,6 +64,8 @@ export interface SearchFindings {
   readonly misfits: number;
   /** Compressed bodies without a match that could not be searched to their end. */
   readonly unopened: number;
+  /** Some body has the sought field, with any value. */
+  readonly hasField: boolean;
 }
 
 export interface SearchStep extends RangeStep, SearchFindings {}
@@ -97,11 +101,4 @@ export function heldRange(state: StreamFacts, first: Count | null, last: Count |
   const from = max(max(first ?? 1, state.firstSeq), 1);
   const to = last !== null && compare(last, state.lastSeq) < 0 ? last : state.lastSeq;
   return state.messages === 0 || compare(from, to) > 0 ? null : { from, to };
-}
-
-/** The most messages that a range can hold, and their size if they are of the stream's average size. */
-export function rangeCost(state: StreamFacts, { from, to }: SequenceRange) {
-  const stored = approximate(state.messages);
-  const messages = Math.min(sequencesBefore(add(to, 1), from), stored);
-  return { messages, bytes: Math.round((approximate(state.bytes) * messages) / Math.max(stored, 1)) };
 }

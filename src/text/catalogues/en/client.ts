@@ -112,9 +112,6 @@ export default {
   stop: 'Stop',
   remove: 'Remove',
   back: 'Back to {{name}}',
-  body: {
-    save: 'Save as file',
-  },
   file: {
     limit: 'Limited by the server’s max_payload, usually 1 MiB. Files over {{limit}} are not read.',
     reading: 'Reading {{name}}…',

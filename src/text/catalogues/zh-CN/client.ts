@@ -98,9 +98,6 @@ export default {
   stop: '停止',
   remove: '移除',
   back: '返回 {{name}}',
-  body: {
-    save: '保存为文件',
-  },
   file: {
     limit: '受服务器 max_payload 限制，通常为 1 MiB。不会读取超过 {{limit}} 的文件。',
     reading: '正在读取 {{name}}…',

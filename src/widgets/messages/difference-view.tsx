@@ -1,0 +1,121 @@
+import { clsx } from 'clsx';
+import { useMemo } from 'react';
+import { commonEnds, lineDifference, type DifferenceRow } from '#domain/messages/bodies/line-difference.ts';
+import { literalContent } from '#text/literal.ts';
+import { useTranslation } from '#ui/translate.ts';
+
+interface DifferenceViewProps {
+  readonly titles: readonly [before: string, after: string];
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+  /** The lines are those of a structure, in which a comma only says that another line follows. */
+  readonly isStructure: boolean;
+}
+
+/** Unchanged lines that are shown around a change. */
+const contextLines = 6;
+const maxRows = 500;
+/** Characters shown of a line before its change, and from there on. */
+const maxLength = { before: 200, after: 2000 } as const;
+
+export const withoutComma = (line: string) => line.replace(/,$/, '');
+
+/** Spaces show here anyway, and lines may break at them. */
+const shownText = (text: string) => literalContent(text).replaceAll('\u00a0', ' ');
+
+/** Two texts side by side, with what differs marked. */
+export function DifferenceView({ titles, before, after, isStructure }: DifferenceViewProps) {
+  const { t } = useTranslation();
+  const rows = useMemo(
+    () => aroundChanges(lineDifference(before, after, isStructure ? withoutComma : undefined)),
+    [before, after, isStructure],
+  );
+  if (rows.every((row) => typeof row === 'number')) return <p className="p-2 text-text-2">{t('messages:body.same')}</p>;
+  return (
+    <div
+      role="group"
+      aria-label={t('messages:body.difference')}
+      tabIndex={0}
+      className="max-h-[calc(60*var(--vh))] min-h-0 overflow-y-auto pb-1 focus-visible:focus-ring-inset"
+    >
+      <table className="type-mono w-full table-fixed">
+        <thead>
+          <tr>
+            {titles.map((title) => (
+              <th key={title} scope="col" className="type-strong px-2 py-1 text-left">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, at) => (
+            <tr key={at}>
+              {typeof row === 'number' ? (
+                <td colSpan={2} className="type-small py-1 text-center text-text-3">
+                  {t('messages:body.moreLines', { count: row })}
+                </td>
+              ) : (
+                <>
+                  <Side side="before" row={row} />
+                  <Side side="after" row={row} />
+                </>
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** A number stands for so many rows that are left out. */
+function aroundChanges(rows: readonly DifferenceRow[]): readonly (DifferenceRow | number)[] {
+  const shown: (DifferenceRow | number)[] = [];
+  for (const [at, row] of rows.entries()) {
+    const isNear = () =>
+      rows.slice(Math.max(at - contextLines, 0), at + contextLines + 1).some(({ isSame }) => !isSame);
+    const last = shown.at(-1);
+    if (shown.length < maxRows && isNear()) shown.push(row);
+    else if (typeof last === 'number') shown[shown.length - 1] = last + 1;
+    else shown.push(1);
+  }
+  return shown;
+}
+
+const sides = {
+  before: { Change: 'del', sign: '−', line: 'bg-crit-tint', words: 'bg-crit/25' },
+  after: { Change: 'ins', sign: '+', line: 'border-l bg-ok-tint', words: 'bg-ok/25' },
+} as const;
+
+function Side({ side, row }: { readonly side: keyof typeof sides; readonly row: DifferenceRow }) {
+  const { Change, sign, line, words } = sides[side];
+  const text = row[side];
+  const cell = clsx('border-line py-px pr-2 align-top', side === 'after' && 'border-l');
+  if (text === null) return <td className={clsx(cell, 'hatched')} />;
+  const [start, changed, end] = row.isSame
+    ? ['', '', text]
+    : changeIn(text, row[side === 'before' ? 'after' : 'before']);
+  const cut = (part: string) => shownText(part.length > maxLength.after ? `${part.slice(0, maxLength.after)}…` : part);
+  return (
+    <td className={clsx(cell, row.isSame ? 'text-text-2' : line)}>
+      <div className="flex">
+        <span className="w-5 shrink-0 text-center text-text-2 select-none">{!row.isSame && sign}</span>
+        <bdi className="min-w-0 whitespace-pre-wrap wrap-anywhere">
+          {shownText(start.length > maxLength.before ? `…${start.slice(-maxLength.before)}` : start)}
+          {changed !== '' && <Change className={clsx('rounded-xs no-underline', words)}>{cut(changed)}</Change>}
+          {cut(end)}
+        </bdi>
+      </div>
+    </td>
+  );
+}
+
+/** Splits a line into the words before its change, the change, and the rest. */
+function changeIn(text: string, other: string | null): readonly [string, string, string] {
+  const wordsOf = (line: string) => line.match(/\w+|\s+|./gsu) ?? [];
+  const words = wordsOf(text);
+  const { start, end } = commonEnds(words, wordsOf(other ?? /^\s*/.exec(text)?.[0] ?? ''));
+  const part = (from: number, to?: number) => words.slice(from, to).join('');
+  return [part(0, start), part(start, words.length - end), part(words.length - end)];
+}
