@@ -1,7 +1,8 @@
 import { onlyMessage, reusesSequences } from '#domain/cluster/model/identity.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries } from '#contract/contract.ts';
-import { isKey, isMarker, type KeyEntry } from '#domain/buckets/buckets.ts';
+import { isKey, type KeyEntry } from '#domain/buckets/buckets.ts';
+import { isMarker } from '#domain/buckets/key-marker.ts';
 import type { KeyArgs, KeyWriteArgs } from '#domain/account/client-queries.ts';
 import type { Count } from '#domain/base/count.ts';
 import { subjectOfKey } from '#domain/base/bucket-names.ts';

@@ -2,7 +2,6 @@ import type { Count } from '#domain/base/count.ts';
 import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
 import type { ServerMs } from '#domain/base/time.ts';
 import { isToken } from '#domain/base/token.ts';
-import { fieldsOf, type StreamMessage } from '#domain/messages/reading/messages.ts';
 
 /** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';
@@ -25,13 +24,6 @@ export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
   /** `value` is empty, because later revisions have filled the response. */
   readonly isOmitted?: true;
-}
-
-/** Whether a message of a bucket says that its key was removed. An operation that no client knows has a value. */
-export function isMarker({ headers }: Pick<StreamMessage, 'headers'>): boolean {
-  return fieldsOf(headers).some(
-    ([name, value]) => name === 'Nats-Marker-Reason' || (name === 'KV-Operation' && ['DEL', 'PURGE'].includes(value)),
-  );
 }
 
 /** A key becomes part of a protocol line. Servers close the connection if that exceeds 4 KiB. */
