@@ -209,10 +209,14 @@ function NoFlow({ name }: { readonly name: keyof Flows }) {
   return (
     <EmptyState
       title={t(isReadOnly ? 'shell:noFlow.title' : 'rights:title')}
-      action={<a href="#/">{t('shell:notFound.action')}</a>}
+      action={
+        <span className="flex gap-4">
+          <a href="#/">{t('shell:notFound.action')}</a>
+          <ManualLink section={isReadOnly ? 'roles' : 'access'} />
+        </span>
+      }
     >
-      {lack === null ? t('shell:noFlow.body') : describeLack(t, lack)}{' '}
-      <ManualLink section={isReadOnly ? 'roles' : 'access'} className="align-top" />
+      {lack === null ? t('shell:noFlow.body') : describeLack(t, lack)}
     </EmptyState>
   );
 }

@@ -33,9 +33,8 @@ export function ProblemNotice({ problem, page }: { readonly problem: ConnectProb
             />
           </p>
         )}
-        <p>
-          {t(`problems:connect.${cause}.next`)} <ManualLink section="troubleshooting" className="align-top" />
-        </p>
+        <p>{t(`problems:connect.${cause}.next`)}</p>
+        <ManualLink section="troubleshooting" className="self-start" />
       </Notice>
     </div>
   );
