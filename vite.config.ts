@@ -7,6 +7,7 @@ import { buildName } from './scripts/setup/build.ts';
 import { licensePlugins } from './scripts/setup/licenses.ts';
 import { manualPlugin, manualStyles } from './scripts/setup/manual.ts';
 import { sdkPlugin } from './scripts/setup/sdk.ts';
+import { withoutLibraryObjectStore } from './scripts/setup/unused-object-store.ts';
 import { documentPolicy } from './src/service/http/headers.ts';
 
 /**
@@ -72,7 +73,12 @@ export default defineConfig({
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {
     format: 'es',
-    plugins: () => [withoutArgumentReaders(), licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
+    plugins: () => [
+      withoutArgumentReaders(),
+      withoutLibraryObjectStore(),
+      licenses.collect(),
+      compileAtOnce(/^(first|nats-library)$/),
+    ],
     rolldownOptions: {
       optimization: { inlineConst: true },
       // Unlike a document's scripts, a worker's would keep the bundler's annotations.
