@@ -1,8 +1,9 @@
 import { keepIdentity } from '#domain/base/equality.ts';
 import type { ServerName, StreamKey } from '#domain/base/ids.ts';
-import { lagBoard, messageLagOf } from '#domain/cluster/lag/board.ts';
+import { lagBoard } from '#domain/cluster/lag/board.ts';
+import { gap } from '#domain/cluster/lag/downsample.ts';
 import { LagHistory } from '#domain/cluster/lag/history.ts';
-import type { LagBoard, LagRow, LagSeries } from '#domain/cluster/lag/lag-model.ts';
+import type { LagBoard, LagSeries } from '#domain/cluster/lag/lag-model.ts';
 import { readSeries, seriesVersion } from '#domain/cluster/lag/read.ts';
 import { lagByServer, type ServerLag } from '#domain/cluster/lag/server-lag.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -70,21 +71,12 @@ export class LagView {
 
   /** If no replica has lagged, one of them stands for all: its history says when Conclave was looking. */
   #worst(model: ClusterModel): readonly (readonly [StreamModel, ServerName])[] {
-    const weighed = [
-      ...this.board(model).rows.flatMap((row) => (row.kept ? { ...row, weight: weightOf(row) } : [])),
-      // The board forgets a replica an hour after it has caught up.
-      ...this.history.store
-        .all()
-        .flatMap((one) => (one.series.peak.value > 0 ? { ...one, weight: one.series.peak.value } : [])),
-    ];
-    const worst = new Map<string, readonly [StreamModel, ServerName]>();
-    for (const { stream, server } of weighed.sort((a, b) => b.weight - a.weight)) {
-      const row = model.streams.get(stream);
-      if (row && worst.size < maxChartedReplicas) worst.set(`${stream}\n${server}`, [row, server]);
-    }
-    if (worst.size > 0) return [...worst.values()];
     const all = [...model.streams.values()].flatMap(replicasOf);
-    const unbroken = all.find(([{ key }, server]) => this.history.of(key, server) === undefined);
+    const seriesOf = ([{ key }, server]: (typeof all)[number]) => this.history.of(key, server);
+    const weightOf = (replica: (typeof all)[number]) => seriesOf(replica)?.score ?? 0;
+    const worst = all.filter((replica) => weightOf(replica) > 0 || seriesOf(replica)?.last === gap);
+    if (worst.length > 0) return worst.sort((a, b) => weightOf(b) - weightOf(a)).slice(0, maxChartedReplicas);
+    const unbroken = all.find((replica) => seriesOf(replica) === undefined);
     return unbroken ? [unbroken] : all.slice(0, 1);
   }
 
@@ -99,11 +91,6 @@ export class LagView {
     this.#read.set(key, { version, series });
     return series;
   }
-}
-
-/** The larger of a replica's current and peak lag. */
-function weightOf(row: LagRow): number {
-  return Math.max(messageLagOf(row) ?? 0, row.peak?.messages ?? 0);
 }
 
 function replicasOf(stream: StreamModel | undefined): readonly (readonly [StreamModel, ServerName])[] {
