@@ -9,7 +9,7 @@ import { fullName } from '#text/name-label.ts';
 import { nameList } from '#text/name-list.ts';
 import type { Translate } from '#ui/translate.ts';
 import { narrowingOf, type Dependents } from './plan/dependents.ts';
-import type { PlanText } from './plan/plan-text.ts';
+import type { Answer, PlanText } from './plan/plan-text.ts';
 
 /** Maximum names listed in a risk, and in the answer to a question; the rest are counted. */
 const [maxAtRisk, maxNamesShown] = [12, 5];
@@ -85,7 +85,29 @@ export function describeCutOff(t: Translate, copies: readonly string[]): readonl
     : [];
 }
 
+/** Fewer replicas discard some, and so may a new placement. */
+export function discardsByUpdate({ moves, changes }: EffectOf<'streamChanges'>): boolean {
+  return (
+    moves &&
+    changes.some(
+      ({ field, before, after }) =>
+        field === 'placement' || (field === 'num_replicas' && Number(after ?? 1) < Number(before ?? 1)),
+    )
+  );
+}
+
 function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>, dependents: Dependents): PlanText {
+  const text = describeNewSettings(t, effect, dependents);
+  if (!discardsByUpdate(effect)) return text;
+  const leavesOne = effect.changes.some(({ field, after }) => field === 'num_replicas' && Number(after ?? 1) === 1);
+  return { ...(leavesOne && { loss: singleReplicaLoss(t) }), removed: [t('effects:leftReplicas')], ...text };
+}
+
+export function singleReplicaLoss(t: Translate): Answer {
+  return { tone: 'warn', title: t('effects:leavesOne'), more: [t('effects:singleReplica')] };
+}
+
+function describeNewSettings(t: Translate, effect: EffectOf<'streamChanges'>, dependents: Dependents): PlanText {
   const { changes, risks } = describeChanges(t, effect);
   const { dropped, starved } = narrowingOf(effect.changes, dependents);
   const { copies } = dependents;

@@ -184,3 +184,15 @@ it('a replica is not said to go without loss on the leader’s word alone', () =
   const text = textOf(scale, { ...scaling, from: 3, to: 2 }, { isByLeader: true });
   expect(answerOf(t, text).tone).toBe('unknown');
 });
+
+it.each([
+  ['num_replicas', '3', '1', 'Leaves a single replica', 1],
+  ['num_replicas', '5', '3', 'By the counts, removes no message', 1],
+  ['placement', null, '{"tags":["ssd"]}', 'By the counts, removes no message', 1],
+  ['num_replicas', '1', '3', 'Removes no message', 0],
+])('an edit of %s from %s to %s answers "%s"', (field, before, after, title, removals) => {
+  const changes = [{ field, before, after, isFinal: false }];
+  const effect: Effect = { kind: 'streamChanges', changes, problems: [], seals: false, moves: true };
+  const text = textOf({ kind: 'streamUpdate', stream, config: '{}' }, effect);
+  expect([answerOf(t, text).title, text.removed?.length]).toEqual([title, removals]);
+});

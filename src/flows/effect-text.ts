@@ -7,7 +7,7 @@ import { formatList } from '#text/locale.ts';
 import { nameList } from '#text/name-list.ts';
 import type { Translate } from '#ui/translate.ts';
 import { targetText } from '#widgets/command-text.ts';
-import { describeAssetEffect, describeStreamDelete } from './asset-effect-text.ts';
+import { describeAssetEffect, describeStreamDelete, discardsByUpdate, singleReplicaLoss } from './asset-effect-text.ts';
 import type { Dependents } from './plan/dependents.ts';
 import type { Answer, PlanText } from './plan/plan-text.ts';
 import { describeLostPositions, describeRemoval, describeSideEffect } from './removal-text.ts';
@@ -38,6 +38,7 @@ export function describeEffect(
 }
 
 export function discardsReplica(effect: Plan['effect']): boolean {
+  if (effect.kind === 'streamChanges') return discardsByUpdate(effect);
   return effect.kind === 'copyGoes' || (effect.kind === 'replicasChange' && effect.to < effect.from);
 }
 
@@ -178,7 +179,7 @@ function describeScale(t: Translate, effect: EffectOf<'replicasChange'>): PlanTe
   const count = isUp ? to - present.length : Math.max(present.length - to, 0);
   const isPlaced = isUp && candidates.length > 0;
   return {
-    loss: to === 1 ? { tone: 'warn', title: t('effects:leavesOne'), more: [t('effects:singleReplica')] } : undefined,
+    loss: to === 1 ? singleReplicaLoss(t) : undefined,
     changes: [
       ...(isPlaced
         ? [

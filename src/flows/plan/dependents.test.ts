@@ -22,3 +22,7 @@ it.each([
 it('does not take consumers that are unread for none', () => {
   expect(narrowingOf(change(['a.>'], ['x']), { copies: [], consumers: null }).starved).toBeUndefined();
 });
+
+it('does not know who is left with nothing where subjects are transformed', () => {
+  expect(narrowingOf(change(['a.>'], ['x']), { copies: [], consumers, hasTransform: true }).starved).toBeUndefined();
+});

@@ -5,7 +5,7 @@ import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts
 import type { ConfigChange } from '#domain/config/schema/compare-config.ts';
 import { parseJsonText } from '#domain/config/schema/json-text.ts';
 import { useCopies } from '#state/cluster/use-copies.ts';
-import { useConsumers } from '#state/cluster/use-streams.ts';
+import { useConsumers, useStream } from '#state/cluster/use-streams.ts';
 import { useMay } from '#state/sign-in/use-person.ts';
 
 /** What reads a stream. */
@@ -14,6 +14,8 @@ export interface Dependents {
   readonly copies: readonly string[];
   /** `null` until they have been read. */
   readonly consumers: readonly { readonly name: string; readonly filters: readonly string[] }[] | null;
+  /** Their filters are about other subjects than the stream listens on. */
+  readonly hasTransform?: boolean;
 }
 
 /** Watches them only for the plans that name them. */
@@ -25,7 +27,8 @@ export function useDependents(plan: Plan | null): Dependents {
   const copies = useCopiesOf(stream === null ? [] : [stream]).map(nameOfCopy);
   const { rows, loaded } = useConsumers(stream);
   const consumers = rows.map(({ name, config }) => ({ name, filters: config?.filterSubjects ?? [] }));
-  return { copies, consumers: loaded ? consumers : null };
+  const hasTransform = useStream(stream)?.config?.other['subject_transform'] != null;
+  return { copies, consumers: loaded ? consumers : null, hasTransform };
 }
 
 /** The links by which other streams mirror or source these. */
@@ -45,14 +48,14 @@ export function nameOfCopy({ stream, from, to }: CopyBalance): string {
 }
 
 /** The subjects that an update gives up in whole or in part, and the consumers whose filters then match none. */
-export function narrowingOf(changes: readonly ConfigChange[], { consumers }: Dependents) {
+export function narrowingOf(changes: readonly ConfigChange[], { consumers, hasTransform }: Dependents) {
   const change = changes.find(({ field }) => field === 'subjects');
   const [before, after] = [subjectsIn(change?.before), subjectsIn(change?.after)];
   const matches = (filters: readonly string[], subjects: readonly string[]) =>
     filters.some((filter) => subjects.some((subject) => subjectsOverlap(filter, subject)));
   return {
     dropped: before.filter((subject) => !after.some((kept) => isSubset(subject, kept))),
-    starved: consumers
+    starved: (hasTransform ? null : consumers)
       ?.filter(({ filters }) => matches(filters, before) && !matches(filters, after))
       .map(({ name }) => name),
   };

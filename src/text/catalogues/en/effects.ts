@@ -195,6 +195,7 @@ export default {
   },
   movedReplica: 'The replica on {{server}}, once the new one is in sync.',
   removedReplica: 'The replica on {{server}}, before the new one is in sync.',
+  leftReplicas: 'The replicas on the servers that the stream leaves.',
   replicasOn: 'The replicas on {{server}}.',
   newReplicas: 'The new replicas.',
   leadersMove: 'A brief delay for each leader that moves.',

@@ -169,6 +169,7 @@ export default {
   },
   movedReplica: '{{server}} 上的副本，待新副本同步后移除。',
   removedReplica: '{{server}} 上的副本，在新副本同步之前即移除。',
+  leftReplicas: '流所离开的服务器上的副本。',
   replicasOn: '{{server}} 上的副本。',
   newReplicas: '新的副本。',
   leadersMove: '每迁移一个领导者，会有短暂延迟。',
