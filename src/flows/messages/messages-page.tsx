@@ -1,5 +1,5 @@
 import { RefreshCw } from 'lucide-react';
-import { useCallback, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { isSubject } from '#domain/base/subjects.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
@@ -12,7 +12,7 @@ import { StreamGone, useIncarnation } from '#flows/stream-gone.tsx';
 import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
 import { FilterBar } from './filter-bar.tsx';
 import type { Filter } from './filters.ts';
-import { ListedMessages, LiveMessages, Unloaded } from './message-lists.tsx';
+import { ListedMessages, LiveMessages, Unloaded, type MessageListProps } from './message-lists.tsx';
 import { MessagesMenu } from './messages-menu.tsx';
 import { endsOf, messagesSearch, type RangeEnds } from './messages-search-params.ts';
 import { positionOf } from './position.ts';
@@ -136,12 +136,27 @@ function MessagesOf({ stream }: { readonly stream: StreamKey }) {
           <ListedMessages key={[key, order, changes].join('\n')} {...common} setEnds={setEnds} held={null} />
         ) : (
           <WithRange key={[key, order, changes].join('\n')} stream={stream} ends={ends}>
-            {(held) => <ListedMessages {...common} {...{ held, setEnds }} />}
+            {(held) => <ListedRange {...common} {...{ held, setEnds }} onFound={setFound} />}
           </WithRange>
         )}
       </SplitView>
     </>
   );
+}
+
+interface ListedRangeProps extends MessageListProps {
+  readonly held: HeldRange;
+  readonly onFound: (found: SaveRequest | null) => void;
+}
+
+/** An end such as `15m` moves with the clock, so saving and replaying take the sequences that the list has. */
+function ListedRange({ onFound, ...list }: ListedRangeProps) {
+  const { stream, held, search } = list;
+  useEffect(() => {
+    if (held.range !== null) onFound({ range: { ...held.range, stream, filter: search.subject }, search: null });
+    return () => onFound(null);
+  }, [onFound, held, stream, search.subject]);
+  return <ListedMessages {...list} />;
 }
 
 const termsKey = ({ text, field }: SearchTerms) => JSON.stringify([text, field?.text, field?.type]);
