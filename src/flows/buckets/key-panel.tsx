@@ -72,9 +72,13 @@ export function KeyPanel({ revision, isConnected, onClose, ...place }: KeyPanelP
   };
   const unread = answer?.ok === true ? undefined : t('buckets:keys.valueUnknown');
   const refused = asMirror ?? (isConnected ? unread : t('client:connection.refused'));
-  const unremovable = refused ?? (newest?.storedAs && t('buckets:keys.storedAs', { origin: literal(newest.storedAs) }));
+  // A purge would leave what is stored under another name, though it promises all revisions.
+  const unremovable = (kind: 'delete' | 'purge') => {
+    const origin = (kind === 'purge' ? entries.find(({ storedAs }) => storedAs) : newest)?.storedAs;
+    return refused ?? (origin && t('buckets:keys.storedAs', { origin: literal(origin) }));
+  };
   const remove = (kind: 'delete' | 'purge', { revision: shown, at }: KeyEntry) => (
-    <Button look="quiet" refused={unremovable} onClick={() => setRemoval({ kind, revision: shown, seenAt: at })}>
+    <Button look="quiet" refused={unremovable(kind)} onClick={() => setRemoval({ kind, revision: shown, seenAt: at })}>
       {t(`buckets:keys.${kind}`)}
     </Button>
   );

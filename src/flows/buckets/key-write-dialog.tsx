@@ -147,6 +147,7 @@ export function KeyWriteDialog({ stream, name, current, onClose }: KeyWriteDialo
               change({ key: event.target.value, expected: '0', isTextMissing: false });
               startWith(null);
               forgetConflict();
+              setGivenUp(null);
             }}
           />
         ) : (
