@@ -29,6 +29,9 @@ const withoutQuorum: readonly FindingCode[] = ['streamNoQuorum', 'metaNoQuorum',
 /** Their evidence would only repeat what the line of their cause says. */
 const plain: readonly FindingCode[] = ['streamUnreachable', 'streamReduced', 'consumerUnavailable'];
 
+/** Their trouble is not the backlog, so the evidence says more than its size. */
+const repeating: readonly FindingCode[] = ['consumerRedelivering', 'ackFloorStuck'];
+
 export function findingLine(t: Translate, finding: Finding): FindingLine {
   const { code, count, subjects } = finding;
   const [first] = subjects;
@@ -65,7 +68,7 @@ function figureOf(t: Translate, { code, values }: Finding): string {
   // For a stream, `limit` is the name of a setting and `max` its value.
   const limit = 'max' in values ? 'max' : 'limit';
   const [kind] = figures.find(([, needs]) => needs.every((name) => name in values)) ?? [];
-  if (kind === undefined) return '';
+  if (kind === undefined || (kind === 'unprocessed' && (values[kind] === 0 || repeating.includes(code)))) return '';
   return kind === 'used'
     ? t('incidents:figure.used', { used: shown('used'), limit: shown(limit) })
     : t(`incidents:figure.${kind}`, { amount: shown(kind) });

@@ -27,6 +27,14 @@ it('neither interrupts nor bends a line where another one ends', () => {
   ]);
 });
 
+it('never has a layer that ends in one row with the one that takes its place', () => {
+  const rows = rowsOf(axis, [
+    [100, 100, null, null],
+    [null, null, 100, 100],
+  ]);
+  expect(Math.max(...rows.map(({ values: [one, other] }) => (one ?? 0) + (other ?? 0)))).toBe(100);
+});
+
 it('draws nothing beyond the axis', () => {
   const rows = rowsOf({ ...axis, from: 34, to: 44 }, [[1, 2, 3, 4]]);
   expect(rows.map(({ at, values }) => [at, ...values]).join(' ')).toBe('34,2 37,2 42,3 44,3');

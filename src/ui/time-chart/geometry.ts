@@ -49,12 +49,12 @@ export function rowsOf(axis: TimeAxis, layers: readonly Points[]): readonly Char
     const { from, to } = spanOf(axis, index);
     const values = layers.map((points) => points[index] ?? null);
     const pairs = values.map((next, layer) => [before[layer] ?? null, next] as const);
-    if (pairs.some(([last, next]) => (last === null) !== (next === null))) {
-      const between = pairs.map(([last, next]) =>
-        last === null || next === null ? (last ?? next) : (last + next) / 2,
-      );
-      rows.push({ at: from, values: between });
-    }
+    const between = pairs.map(([last, next]) => (last === null || next === null ? (last ?? next) : (last + next) / 2));
+    // What ends and what begins get a row each, or a stack would add them up.
+    if (pairs.some(([last, next]) => last !== null && next === null))
+      rows.push({ at: from, values: between.map((value, layer) => (before[layer] == null ? null : value)) });
+    if (pairs.some(([last, next]) => last === null && next !== null))
+      rows.push({ at: from, values: between.map((value, layer) => (values[layer] === null ? null : value)) });
     rows.push({ at: (from + to) / 2, values });
     before = values;
   }

@@ -10,8 +10,8 @@ export default {
   theMetaGroup: 'The meta group',
   figure: {
     up: '{{have}} of {{of}} up',
-    lost: '{{amount}} lost',
-    failed: '{{amount}} failed',
+    lost: '≥ {{amount}} lost',
+    failed: '≥ {{amount}} failed',
     left: '{{amount}} left',
     used: '{{used}} of {{limit}}',
     unprocessed: '{{amount}} unprocessed',

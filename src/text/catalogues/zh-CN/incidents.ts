@@ -8,8 +8,8 @@ export default {
   theMetaGroup: '元数据组',
   figure: {
     up: '{{of}} 个中 {{have}} 个在线',
-    lost: '丢失 {{amount}} 条',
-    failed: '失败 {{amount}} 条',
+    lost: '至少丢失 {{amount}} 条',
+    failed: '至少失败 {{amount}} 条',
     left: '剩余 {{amount}}',
     used: '{{used}}，共 {{limit}}',
     unprocessed: '{{amount}} 条未处理',
