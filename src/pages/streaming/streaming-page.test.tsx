@@ -65,7 +65,7 @@ async function enter(label: string, text: string) {
 }
 
 it.each([
-  [false, /no websocket block/],
+  [false, /no WebSocket listener/],
   [true, /was lost/],
 ])('blames the set-up only for a connection that has never worked (worked: %s)', async (hasConnected, shown) => {
   const problem = { code: 'unreachable', url: 'ws://stan-1:8080', detail: null } as const;

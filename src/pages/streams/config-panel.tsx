@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { approximate, type Count, type Limit } from '#domain/base/count.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
-import { useFlows } from '#state/flows.tsx';
 import { formatBytesParts, formatCount, unknownText } from '#text/format.ts';
 import { formatList, formatMoment } from '#text/locale.ts';
 import { EmptyState } from '#ui/empty-state.tsx';
@@ -15,16 +14,11 @@ import { Quantity } from '#widgets/quantity.tsx';
 import { OtherSettings } from './other-settings.tsx';
 
 /** Shows a stream's whole configuration: the key settings and all limits in readable form, then the rest. */
-export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
+export function ConfigPanel({ stream, actions }: { readonly stream: StreamModel; readonly actions?: ReactNode }) {
   const { t } = useTranslation();
   const { config } = stream;
-  const { ExportStream } = useFlows();
   return (
-    <Panel
-      title={t('streams:configuration')}
-      right={config && ExportStream && <ExportStream stream={stream.key} />}
-      padding={config === null ? 'none' : 'normal'}
-    >
+    <Panel title={t('streams:configuration')} right={config && actions} padding={config === null ? 'none' : 'normal'}>
       {config === null ? (
         <EmptyState title={t(stream.health === 'unreachable' ? 'streams:configUnreachable' : 'streams:noConfig')} />
       ) : (

@@ -62,8 +62,13 @@ const reportedTabs = {
     </Deferred>
   ),
   replicas: StreamReplicas,
-  configuration: ConfigPanel,
+  configuration: StreamConfiguration,
 };
+
+function StreamConfiguration({ stream }: { readonly stream: StreamModel }) {
+  const { ExportStream } = useFlows();
+  return <ConfigPanel stream={stream} actions={ExportStream && <ExportStream stream={stream.key} />} />;
+}
 
 /** A tab that shows what the servers report about the stream. */
 function Reported({ stream: key, tab }: { readonly stream: StreamKey; readonly tab: keyof typeof reportedTabs }) {

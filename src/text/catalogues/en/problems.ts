@@ -23,7 +23,7 @@ export default {
       title: 'Could not connect to {{url}}',
       why: 'The browser does not say why.',
       why_service: 'The connection could not be opened, or it was closed.',
-      next: 'Check the host and port, and for wss:// the certificate, by opening the address with https://. The server needs this:',
+      next: 'Check the host and port, and for wss:// the certificate, by opening the address with https://. The server needs a websocket block that allows this page.',
       next_service: 'Check the server and the network between it and the service.',
     },
     wrongPassword: {

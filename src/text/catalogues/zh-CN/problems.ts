@@ -22,7 +22,7 @@ export default {
       title: '无法连接到 {{url}}',
       why: '浏览器不会报告原因。',
       why_service: '连接无法建立，或已被关闭。',
-      next: '请检查主机和端口。对于 wss://，可在新标签页中用 https:// 打开同一地址以检查证书。服务器需要以下配置：',
+      next: '请检查主机和端口。对于 wss://，可在新标签页中用 https:// 打开同一地址以检查证书。服务器需要一个允许此页面的 websocket 块。',
       next_service: '请检查服务器及其与服务之间的网络。',
     },
     wrongPassword: {
