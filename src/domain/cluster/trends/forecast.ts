@@ -8,6 +8,11 @@ import type { StorageForecast, TrendValues } from './trend.ts';
 
 const minute = 60_000;
 
+/** A list or a map, which must not change. */
+interface Streams {
+  values(): Iterable<StreamModel>;
+}
+
 /** A forecast looks back this far at most, and needs this much at least (ms). */
 const lookBack = { most: 360 * minute, least: 5 * minute } as const;
 
@@ -15,7 +20,7 @@ const lookBack = { most: 360 * minute, least: 5 * minute } as const;
 export function storageForecast(
   history: TrendHistory,
   servers: readonly ServerModel[],
-  streams: Iterable<StreamModel>,
+  streams: Streams,
 ): StorageForecast | null {
   const day = windowOf(history, 'server', 'day');
   const count = Math.min(day.count, Math.ceil(lookBack.most / day.step));
@@ -72,14 +77,17 @@ function timeToFill(free: number, growth: number, { bounded, room, unbounded }: 
 }
 
 /** Several servers may be asked for after one sample. */
-const lastGrowing = new WeakMap<TrendHistory, readonly [version: number, ReadonlyMap<ServerName, GrowingStreams>]>();
+const lastGrowing = new WeakMap<
+  Streams,
+  readonly [TrendHistory, version: number, ReadonlyMap<ServerName, GrowingStreams>]
+>();
 
-function growingStreams(history: TrendHistory, streams: Iterable<StreamModel>) {
-  const [version, known] = lastGrowing.get(history) ?? [];
-  if (known && version === history.version) return known;
+function growingStreams(history: TrendHistory, streams: Streams) {
+  const [source, version, known] = lastGrowing.get(streams) ?? [];
+  if (known && source === history && version === history.version) return known;
   const recent = windowOf(history, 'stream', 'minutes');
   const servers = new Map<ServerName, GrowingStreams>();
-  for (const stream of streams) {
+  for (const stream of streams.values()) {
     if (stream.config?.storage === 'memory') continue;
     const growth = (growthOf(pointsOf(history, 'stream', stream.key, 'storage', recent), recent.step) ?? 0) / 1000;
     if (growth <= 0) continue;
@@ -92,7 +100,7 @@ function growingStreams(history: TrendHistory, streams: Iterable<StreamModel>) {
       sums[Number.isFinite(room) ? 'bounded' : 'unbounded'] += growth;
     }
   }
-  lastGrowing.set(history, [history.version, servers]);
+  lastGrowing.set(streams, [history, history.version, servers]);
   return servers;
 }
 

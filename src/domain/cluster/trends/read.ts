@@ -43,8 +43,7 @@ export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, 
       !window.sources.includes('weeks') && !history.tables[kind].day.has(id) && history.tables[kind].minutes.has(id),
     lines: Object.fromEntries(lines),
     shares: total === undefined ? [] : sharesOf(partsOf(history, model, { kind, id }, window), total),
-    forecast:
-      kind === 'cluster' || kind === 'server' ? storageForecast(history, servers, model.streams.values()) : null,
+    forecast: kind === 'cluster' || kind === 'server' ? storageForecast(history, servers, model.streams) : null,
   };
 }
 
