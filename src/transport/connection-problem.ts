@@ -36,6 +36,11 @@ function codeOf(ending: LinkEnding, message: string): LinkProblemCode {
   return ending.timedOut ? 'noReply' : 'unknown';
 }
 
+/** A server waits two seconds for a client's credentials, which a busy machine may need to sign its challenge. */
+export function isLateSignIn({ detail }: LinkProblem): boolean {
+  return detail?.toLowerCase() === 'authentication timeout';
+}
+
 /** Problems that retrying does not fix. */
 export function isAuthProblem(problem: LinkProblem): boolean {
   return problem.code === 'wrongPassword' || problem.code === 'expiredCredentials' || problem.code === 'badCredentials';

@@ -40,6 +40,21 @@ describe('opening', () => {
     expect(kept.problem).toBeNull();
   });
 
+  it.each([
+    [2, true],
+    [3, false],
+  ])('after a server has given up waiting for the credentials %i times, it is connected: %s', async (late, ok) => {
+    dial.outcomes.push(new FakeLink('a'));
+    const error = { code: 'unknown', url: 'a', detail: 'Authentication Timeout' } as const;
+    const kept = new Reconnector({
+      ...times,
+      urls: ['a'],
+      clock,
+      dial: (url, options) => (late-- > 0 ? Promise.resolve({ ok: false, error }) : dial.dial(url, options)),
+    });
+    expect((await kept.open()).ok).toBe(ok);
+  });
+
   it('tries each URL once, and reports an authentication failure over an unreachable server', async () => {
     dial.outcomes.push('unreachable', 'wrongPassword', 'unreachable');
     const kept = keeper(['a', 'b', 'c']);

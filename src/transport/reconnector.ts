@@ -2,7 +2,7 @@ import type { Clock } from '#domain/base/clock.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
-import { isAuthProblem } from './connection-problem.ts';
+import { isAuthProblem, isLateSignIn } from './connection-problem.ts';
 import { Heartbeat } from './heartbeat.ts';
 import type { Dial, ServerLink } from './link.ts';
 import { Listeners } from './listeners.ts';
@@ -46,6 +46,7 @@ export class Reconnector {
   /** Failures of other kinds since the last refusal. */
   #sinceRefusal = 0;
   #nextUrl = 0;
+  #lateSignInsLeft = 2;
   #attemptAt: number | null = null;
   readonly #abort = new AbortController();
   readonly #linkListeners = new Listeners<[link: ServerLink, replaced: ServerLink | null]>();
@@ -86,6 +87,7 @@ export class Reconnector {
       if (this.#refusals >= maxAuthFailures) break;
     }
     if (!isAuthProblem(worst) && this.#allowMoreTime()) return this.open();
+    if (isLateSignIn(worst) && this.#lateSignInsLeft-- > 0) return this.open();
     this.close();
     return err(worst);
   }
