@@ -5,7 +5,7 @@ import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts
 import type { ConfigChange } from '#domain/config/schema/compare-config.ts';
 import { parseJsonText } from '#domain/config/schema/json-text.ts';
 import { useCopies } from '#state/cluster/use-copies.ts';
-import { useConsumers, useStream } from '#state/cluster/use-streams.ts';
+import { useConsumers, useStreams } from '#state/cluster/use-streams.ts';
 import { useMay } from '#state/sign-in/use-person.ts';
 
 /** What reads a stream. */
@@ -27,7 +27,8 @@ export function useDependents(plan: Plan | null): Dependents {
   const copies = useCopiesOf(stream === null ? [] : [stream]).map(nameOfCopy);
   const { rows, loaded } = useConsumers(stream);
   const consumers = rows.map(({ name, config }) => ({ name, filters: config?.filterSubjects ?? [] }));
-  const hasTransform = useStream(stream)?.config?.other['subject_transform'] != null;
+  const { rows: streams } = useStreams(command?.kind === 'streamUpdate');
+  const hasTransform = streams.find(({ key }) => key === stream)?.config?.other['subject_transform'] != null;
   return { copies, consumers: loaded ? consumers : null, hasTransform };
 }
 
