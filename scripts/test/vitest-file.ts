@@ -7,8 +7,9 @@ import { releaseLogs } from '#scripts/cluster/kept-logs.ts';
 const end = () => process.kill(process.pid, 'SIGKILL');
 process.on('disconnect', end);
 
+const testingLibrary = 'document' in globalThis ? await import('@testing-library/react') : null;
 // A busy machine can stall for longer than the default of 1 s.
-if ('document' in globalThis) (await import('@testing-library/react')).configure({ asyncUtilTimeout: 30_000 });
+testingLibrary?.configure({ asyncUtilTimeout: 30_000 });
 
 const hasFailed = (task: RunnerTask): boolean =>
   task.result?.state === 'fail' || ('tasks' in task && task.tasks.some(hasFailed));
@@ -19,6 +20,9 @@ afterAll(async ({}, file) => {
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();
   vi.useRealTimers();
+  testingLibrary?.cleanup();
+  // Libraries leave elements there too, such as the one in which Recharts measures texts.
+  if (testingLibrary) document.body.replaceChildren();
   // React may have scheduled effects, which need the window that is removed after a process's last file.
   await setImmediate();
 });
