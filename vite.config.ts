@@ -7,7 +7,7 @@ import { buildName } from './scripts/setup/build.ts';
 import { licensePlugins } from './scripts/setup/licenses.ts';
 import { manualPlugin, manualStyles } from './scripts/setup/manual.ts';
 import { sdkPlugin } from './scripts/setup/sdk.ts';
-import { withoutLibraryObjectStore } from './scripts/setup/unused-object-store.ts';
+import { withoutLibraryJetStream } from './scripts/setup/unused-jetstream.ts';
 import { documentPolicy } from './src/service/http/headers.ts';
 
 /**
@@ -75,7 +75,7 @@ export default defineConfig({
     format: 'es',
     plugins: () => [
       withoutArgumentReaders(),
-      withoutLibraryObjectStore(),
+      withoutLibraryJetStream(),
       licenses.collect(),
       compileAtOnce(/^(first|nats-library)$/),
     ],

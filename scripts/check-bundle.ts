@@ -67,6 +67,9 @@ for (const document of ['wall.html', 'embed.html'])
 readOnly('engine-read', workerClosure(workerOf('read')));
 // What the console loads for a read-only user: everything except the commands, which load with the first plan.
 readOnly('engine-full, read-only', workerClosure(workerOf('full'), isCommands));
+// The build leaves out these clients of the library, which the service and the tests would still have.
+for (const file of fullEngine)
+  if (/\.jetstream(Manager)?\(/.test(read(file))) problems.push(`${file} calls the library's JetStream`);
 // Positive control: the search must find mutating subjects in the full engine.
 if (fullEngine.every((file) => changingSubject(read(file)) === undefined)) {
   problems.push('the search for mutating subjects is broken: it finds none in engine-full');
@@ -135,10 +138,6 @@ function budget(name: string, files: readonly string[], limit: number) {
 
 function readOnly(name: string, files: readonly string[]) {
   for (const file of files) {
-    if (/\/nats-[^/]*\.js$/.test(file)) continue;
-    if (/\.jetstream(Manager)?\(/.test(read(file))) problems.push(`${name} calls the library's JetStream in ${file}`);
-    // No mutating subject may be reachable from a read-only document or engine. The library's single file contains
-    // calls that our code never uses.
     const found = changingSubject(read(file));
     if (found !== undefined) problems.push(`${name} reaches ${found} in ${file}`);
     // The full engine's own chunks reference it for shared code.

@@ -19,7 +19,7 @@ const inputs = [
   'scripts/setup/manual-page.ts',
   'scripts/setup/manual-sources.ts',
   'scripts/setup/sdk.ts',
-  'scripts/setup/unused-object-store.ts',
+  'scripts/setup/unused-jetstream.ts',
   'package.json',
   'package-lock.json',
 ];

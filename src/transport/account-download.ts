@@ -1,12 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { JsMsg } from 'nats.ws';
 import type { Sha256 } from '#domain/base/files.ts';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import { isRecord } from '#lib/is-record.ts';
 import type { Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
-import { consumerOpts } from './nats-library.ts';
-import { chunksIdOf, chunksSubject, entryFields, readInOrder } from './object-entries.ts';
+import { runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
+import { chunksIdOf, chunksSubject, entryFields } from './object-entries.ts';
+import { readInOrder } from './ordered-consumer.ts';
 import type { Transport } from './transport.ts';
 
 /**
@@ -15,21 +14,21 @@ import type { Transport } from './transport.ts';
  */
 export function getObject(
   transport: Transport,
-  { api, bucket }: BucketAddress,
+  place: BucketAddress,
   { entry }: { readonly entry: string },
   take: (chunk: Uint8Array, size: number) => Promise<void>,
   signal: AbortSignal,
   newHash: Sha256 = () => sha256.create(),
 ): Promise<Result<{ readonly info: unknown } | null, StoreError>> {
-  return runStoreOperation(transport, 'read', async (native) => {
-    const info = await entryFields(jetstream(native, api), bucket, entry);
+  return runStoreOperation(transport, place, 'read', async (client) => {
+    const info = await entryFields(client, entry);
     if (info === null || info['deleted']) return null;
     const { options, digest, size } = info;
     if (isRecord(options) && options['link']) throw new Error('a link to another object');
     if (typeof digest !== 'string' || !digest.startsWith(digestType)) throw new Error('unknown digest type');
     const hash = newHash();
     let received = 0;
-    const takeChunk = async ({ data }: JsMsg) => {
+    const takeChunk = async ({ body: data }: { readonly body: Uint8Array }) => {
       received += data.byteLength;
       if (!Number.isInteger(size) || received > Number(size)) return false;
       hash.update(data);
@@ -37,8 +36,8 @@ export function getObject(
       return true;
     };
     if (size !== 0) {
-      const subject = chunksSubject(bucket, chunksIdOf(info));
-      await readInOrder(native, { api, bucket }, subject, consumerOpts(), takeChunk, signal);
+      const filter = chunksSubject(place.bucket, chunksIdOf(info));
+      await readInOrder(client, { filter, start: 'all', take: takeChunk }, signal);
     }
     if (received !== size || !isDigest(digest.slice(digestType.length), hash.digest())) {
       throw new Error('received a corrupt object, digests do not match');

@@ -1,12 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { JetStreamClient } from 'nats.ws';
 import { urlSafeBase64 } from '#domain/buckets/object-entry.ts';
 import type { Sha256, FileSource } from '#domain/base/files.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { Result } from '#lib/result.ts';
-import { jetstream, runStoreOperation, type BucketAddress, type StoreError } from './account-stores.ts';
+import { runStoreOperation, type BucketAddress, type BucketClient, type StoreError } from './account-stores.ts';
 import { nuid } from './nats-library.ts';
-import { chunksIdOf, chunksSubject, entryFields, entrySubject, purgeChunks, writeEntry } from './object-entries.ts';
+import { chunksIdOf, chunksSubject, entryFields, purgeChunks, writeEntry } from './object-entries.ts';
 import type { Transport } from './transport.ts';
 
 /** How long to wait for one chunk's acknowledgement when a large file has many (ms). */
@@ -45,17 +44,17 @@ export interface UploadListener {
  */
 export function putObject(
   transport: Transport,
-  { api, bucket }: BucketAddress,
+  place: BucketAddress,
   { entry, name, description, content, revision }: Upload,
   listener: UploadListener,
   signal: AbortSignal,
   newHash: Sha256 = () => sha256.create(),
 ): Promise<Result<unknown, StoreError>> {
-  return runStoreOperation(transport, 'change', async (native) => {
+  return runStoreOperation(transport, place, 'change', async (client) => {
     if (name === '') throw new Error('name cannot be empty');
-    const client = jetstream(native, api);
+    const { native, bucket } = client;
     const chunkSize = Math.min(maxChunkSize, native.info?.max_payload || maxChunkSize);
-    const old = await entryFields(client, bucket, entry);
+    const old = await entryFields(client, entry);
     // A link need not name any chunks.
     const oldId = old?.['nuid'] === undefined ? null : chunksIdOf(old);
     const id = nuid.next();
@@ -77,10 +76,10 @@ export function putObject(
       mtime: new Date().toISOString(),
       deleted: false,
     };
-    await writeEntry(client, entrySubject(bucket, entry), JSON.stringify(info), revision, { timeout: chunkTimeout });
+    await writeEntry(client, entry, JSON.stringify(info), revision, chunkTimeout);
     // The new object is complete, even if the old chunks stay.
-    if (oldId !== null) await purgeChunks(client, bucket, oldId).catch(() => undefined);
-    const stored = await entryFields(client, bucket, entry);
+    if (oldId !== null) await purgeChunks(client, oldId).catch(() => undefined);
+    const stored = await entryFields(client, entry);
     if (stored?.['digest'] !== sent.digest || stored['size'] !== content.size) {
       throw new Error('what the store has is not what was sent');
     }
@@ -89,7 +88,7 @@ export function putObject(
 }
 
 async function sendChunks(
-  client: JetStreamClient,
+  client: BucketClient,
   subject: string,
   chunks: AsyncIterable<Uint8Array>,
   hash: ReturnType<Sha256>,
@@ -103,7 +102,7 @@ async function sendChunks(
       begun(subject);
       hash.update(chunk);
       count += 1;
-      const ack = client.publish(subject, chunk, { timeout: chunkTimeout }).then(() => {
+      const ack = client.write(subject, chunk, { timeout: chunkTimeout }).then(() => {
         size += chunk.byteLength;
         acknowledged(size);
       });

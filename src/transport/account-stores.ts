@@ -1,8 +1,12 @@
-import type { JetStreamClient, NatsConnection } from 'nats.ws';
+import type { NatsConnection } from 'nats.ws';
+import type { Count } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
+import { jsonText } from '#domain/config/schema/json-text.ts';
+import type { JsonObject } from '#domain/config/schema/write.ts';
+import { isRecord } from '#lib/is-record.ts';
 import { err, ok, type Result } from '#lib/result.ts';
 import { nativeOf } from './account-client.ts';
-import { NatsError } from './nats-library.ts';
+import { MsgHdrsImpl, NatsError } from './nats-library.ts';
 import type { Transport, TransportError, Unsubscribe } from './transport.ts';
 
 /** Why a bucket operation failed. */
@@ -15,23 +19,87 @@ export type StoreError =
 export interface BucketAddress {
   readonly api: string;
   readonly bucket: string;
+  readonly stream: string;
 }
 
-/** Timeout of the library's requests (ms). Its default is the connection's timeout, which is effectively infinite. */
-const timeout: DurationMs = 5000;
+const requestTimeout: DurationMs = 5000;
 
 /** The library does not distinguish writes from reads, but a write without a response has an unknown outcome. */
 export type Intent = 'read' | 'change';
 
-export function jetstream(native: NatsConnection, api: string): JetStreamClient {
-  return native.jetstream({ apiPrefix: api, timeout, checkAPI: false });
+/** The error in a response of JetStream. */
+export class ApiError extends Error {
+  readonly status: unknown;
+  readonly errorCode: number | null;
+
+  constructor({ code, err_code: errorCode, description }: Readonly<Record<string, unknown>>) {
+    super(typeof description === 'string' ? description : '');
+    this.status = code;
+    this.errorCode = typeof errorCode === 'number' ? errorCode : null;
+  }
+}
+
+/** Whether a request may succeed later, as when a leader has been elected. */
+export function isTemporary(error: unknown): boolean {
+  if (error instanceof ApiError) return error.status === 503;
+  return error instanceof NatsError && ['503', 'TIMEOUT'].includes(error.code);
+}
+
+export interface WriteOptions {
+  readonly headers?: Readonly<Record<string, string[]>>;
+  /** The server refuses the write unless the subject is still at this sequence. 0: it has no message. */
+  readonly expected?: Count | null;
+  readonly timeout?: DurationMs | undefined;
+}
+
+/** Requests about one bucket. Each is sent once, and throws if it fails. */
+export class BucketClient implements BucketAddress {
+  readonly api: string;
+  readonly bucket: string;
+  readonly stream: string;
+
+  constructor(
+    readonly native: NatsConnection,
+    readonly inbox: () => string,
+    place: BucketAddress,
+  ) {
+    ({ api: this.api, bucket: this.bucket, stream: this.stream } = place);
+  }
+
+  /** @param tail what follows the stream's name in the subject */
+  ask(verb: string, body: JsonObject | null, ...tail: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
+    return this.#request([this.api, verb, this.stream, ...tail].join('.'), body === null ? '' : jsonText(body));
+  }
+
+  /** Returns the sequence under which it was stored. */
+  async write(subject: string, body: Uint8Array | string, options: WriteOptions): Promise<number> {
+    const { expected = null, timeout } = options;
+    const expecting = expected !== null && { 'Nats-Expected-Last-Subject-Sequence': [String(expected)] };
+    const { seq } = await this.#request(subject, body, { ...options.headers, ...expecting }, timeout);
+    if (typeof seq !== 'number') throw new Error('the response is no acknowledgement of a stream');
+    return seq;
+  }
+
+  async #request(
+    subject: string,
+    body: Uint8Array | string,
+    lines: Record<string, string[]> = {},
+    timeout = requestTimeout,
+  ) {
+    const headers = Object.keys(lines).length > 0 && { headers: MsgHdrsImpl.fromRecord(lines) };
+    const response = (await this.native.request(subject, body, { timeout, ...headers })).json();
+    if (!isRecord(response)) throw new Error('the response is unreadable');
+    if (isRecord(response['error'])) throw new ApiError(response['error']);
+    return response;
+  }
 }
 
 /** Runs an operation for as long as the connection lasts, and maps every library error to a fault. */
 export async function runStoreOperation<T>(
   transport: Transport,
+  place: BucketAddress,
   intent: Intent,
-  run: (native: NatsConnection) => Promise<T>,
+  run: (client: BucketClient) => Promise<T>,
 ): Promise<Result<T, StoreError>> {
   const connected = nativeOf(transport);
   if (!connected.ok) return connected;
@@ -40,7 +108,7 @@ export async function runStoreOperation<T>(
   let forget: Unsubscribe = () => undefined;
   const ended = new Promise<'ended'>((resolve) => (forget = link.onEnd(() => resolve('ended'))));
   try {
-    const work = run(native);
+    const work = run(new BucketClient(native, () => transport.inbox(), place));
     // The work may reject after the connection has ended, when nothing awaits it any more.
     work.catch(() => undefined);
     const result = await Promise.race([work.then((value) => ({ value })), ended]);
@@ -58,9 +126,8 @@ function cutOff(intent: Intent): StoreError {
 
 function faultOf(error: unknown, intent: Intent, maxPayload: number): StoreError {
   if (!(error instanceof Error)) return { code: 'refused', errorCode: null, description: '' };
+  if (error instanceof ApiError) return { code: 'refused', errorCode: error.errorCode, description: error.message };
   if (!(error instanceof NatsError)) return { code: 'refused', errorCode: null, description: error.message };
-  const { api_error: api } = error;
-  if (api !== undefined) return { code: 'refused', errorCode: api.err_code ?? null, description: api.description };
   switch (error.code) {
     case '503':
       return { code: 'noResponders' };

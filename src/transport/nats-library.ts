@@ -4,7 +4,6 @@
  */
 export {
   connect,
-  consumerOpts,
   headers,
   jwtAuthenticator,
   MsgHdrsImpl,
@@ -12,7 +11,6 @@ export {
   nkeyAuthenticator,
   nkeys,
   nuid,
-  RetentionPolicy,
   tokenAuthenticator,
   usernamePasswordAuthenticator,
 } from 'nats.ws';

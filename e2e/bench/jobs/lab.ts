@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -116,7 +116,9 @@ export class Lab {
     const page = await this.#open(click);
     const startedAt = performance.now();
     await page.run(press);
-    const saved = () => readdirSync(page.downloads).find((name) => !/^\.|\.crdownload$/.test(name));
+    // Chromium reserves the name with an empty file, before it moves the download there.
+    const isWhole = (name: string) => !/^\.|\.crdownload$/.test(name) && statSync(join(page.downloads, name)).size > 0;
+    const saved = () => readdirSync(page.downloads).find(isWhole);
     const name = await waitFor(saved, { what: 'the file', timeoutMs: patient.timeout, intervalMs: 5 });
     const ms = performance.now() - startedAt;
     renameSync(join(page.downloads, name), this.file('saved'));

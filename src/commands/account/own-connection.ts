@@ -31,9 +31,9 @@ export function ownBucket(
   const api = deps.apiPrefix(account, domain);
   if (api === null) return err({ kind: 'noAccess' });
   const bucket = name.slice(prefix.length);
-  // The names that the client library accepts. It throws on others.
+  // The names that the client libraries accept.
   if (!name.startsWith(prefix) || !/^[-\w]+$/.test(bucket)) return err({ kind: 'unsendable' });
-  return ok({ transport: transport.value, place: { api: api.join('.'), bucket } });
+  return ok({ transport: transport.value, place: { api: api.join('.'), bucket, stream: name } });
 }
 
 /**

@@ -36,7 +36,7 @@ export function keysJob(
     const isLarge = (known?.state?.subjects ?? 0) > largeBucket;
     const after = isLarge ? lastInQueue.get(transport) : undefined;
     const list = new WatchedKeys(
-      { ...bucket.value, clock: deps.clock, readName: () => storedName(deps, stream) },
+      { ...bucket.value, readName: () => storedName(deps, stream) },
       filter,
       leaseFor(deps, page, { stream }),
       after,

@@ -2,19 +2,19 @@ import { onlyMessage, reusesSequences } from '#domain/cluster/model/identity.ts'
 import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries } from '#contract/contract.ts';
 import { isKey, type KeyEntry } from '#domain/buckets/buckets.ts';
-import { isMarker } from '#domain/buckets/key-marker.ts';
+import { isMarker, keyRowOf } from '#domain/buckets/key-row.ts';
 import type { KeyArgs, KeyWriteArgs } from '#domain/account/client-queries.ts';
 import type { Count } from '#domain/base/count.ts';
 import { subjectOfKey } from '#domain/base/bucket-names.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { headerValue } from '#domain/failures/copy-headers.ts';
+import type { DeliveredMessage } from '#domain/messages/reading/delivered-message.ts';
 import { err, ok } from '#lib/result.ts';
-import { keyHistory as readHistory, withKeys } from '#transport/account-keys.ts';
+import { readKeys } from '#transport/account-keys.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { checkAcks } from '#commands/plan-facts.ts';
 import { admitWrite } from './admit-write.ts';
 import { storedName } from './stored-name.ts';
-import { keyRowOf } from './watched-keys.ts';
 import { clientFailure, ownBucket } from '#commands/account/own-connection.ts';
 import { getMessage } from '#commands/messages/message.ts';
 import { batchBytes } from '#commands/messages/scan-forward.ts';
@@ -32,11 +32,16 @@ export async function keyHistory(
   const name = await storedName(deps, stream);
   if (!name.ok) return name;
   const history = new BoundedHistory();
-  const read = await withKeys(transport, { ...place, storedAs: name.value }, (keys) =>
-    readHistory(keys, key, (entry) => history.add({ ...keyRowOf(entry, place.bucket), value: entry.value }), {
-      clock: deps.clock,
-      signal,
-    }),
+  const take = (message: DeliveredMessage) => {
+    const value = message.body.slice();
+    history.add({ ...keyRowOf(message, place.bucket), size: value.length, value });
+    return true;
+  };
+  const read = await readKeys(
+    transport,
+    { ...place, storedAs: name.value },
+    { filter: key, start: 'all', take },
+    signal,
   );
   if (signal.aborted) return err({ kind: 'aborted' });
   return read.ok ? ok(history.entries.toReversed()) : err(clientFailure(read.error));
@@ -88,15 +93,9 @@ export async function keyWrite(
   if (!admitted.ok) return admitted;
   const { sender, checked: last } = admitted.value;
   // As for the client libraries, a key that was deleted does not exist.
-  const revision = write.revision === 0 ? (last?.marker ?? 0) : write.revision;
-  const expected = revision === null ? {} : { previousSeq: Number(revision) };
-  const written = await sender.writeKeys(transport, place, async (keys) => {
-    if (write.kind === 'put') return keys.put(key, write.value, expected, last?.ttl ?? null);
-    if (write.kind === 'delete') await keys.delete(key, expected);
-    else await keys.purge(key, expected);
-    return null;
-  });
-  return written.ok ? ok({ revision: written.value }) : err(clientFailure(written.error));
+  const expected = write.revision === 0 ? (last?.marker ?? 0) : write.revision;
+  const written = await sender.writeKey(transport, place, { ...write, key, expected, ttl: last?.ttl ?? null });
+  return written.ok ? ok({ revision: write.kind === 'put' ? written.value : null }) : err(clientFailure(written.error));
 }
 
 interface LastRevision {

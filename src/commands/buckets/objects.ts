@@ -10,7 +10,6 @@ import type { BucketArgs } from '#domain/account/client-queries.ts';
 import { entryOf, isPlainToken } from '#domain/buckets/object-entry.ts';
 import type { Count } from '#domain/base/count.ts';
 import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
-import { serverMs } from '#domain/base/time.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries } from '#contract/contract.ts';
 import { err, ok } from '#lib/result.ts';
@@ -29,7 +28,7 @@ export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Qu
   const { transport, place } = bucket.value;
   const objects: ListedObject[] = [];
   const state = { unreadable: 0, cut: false, bytes: 0 };
-  const listed = await listEntries(transport, place, ({ entry, body, revision }, nanos) => {
+  const listed = await listEntries(transport, place, ({ entry, body, revision }, at) => {
     state.bytes += body.byteLength;
     state.cut = objects.length >= maxObjects || state.bytes > maxEntryBytes;
     if (state.cut) return false;
@@ -37,8 +36,7 @@ export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Qu
     if (body.byteLength === 0) return true;
     const read = isPlainToken(entry) ? objectInfo.read(body) : null;
     if (read?.ok !== true) state.unreadable += 1;
-    else if (!read.value.deleted)
-      objects.push({ ...rowOf(entry, read.value), revision, at: serverMs(Math.floor(nanos / 1e6)) });
+    else if (!read.value.deleted) objects.push({ ...rowOf(entry, read.value), revision, at });
     return true;
   });
   if (!listed.ok) return err(clientFailure(listed.error));

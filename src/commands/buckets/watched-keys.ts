@@ -1,11 +1,11 @@
-import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '#domain/buckets/buckets.ts';
+import { maxKeys, type KeyRow, type KeysReport } from '#domain/buckets/buckets.ts';
 import type { ContentLease, OverBudget } from '#domain/account/content-budget.ts';
 import type { AccountQueryError } from '#domain/account/queries.ts';
-import type { Clock } from '#domain/base/clock.ts';
-import { serverMs } from '#domain/base/time.ts';
+import { keyRowOf } from '#domain/buckets/key-row.ts';
+import type { DeliveredMessage } from '#domain/messages/reading/delivered-message.ts';
 import { patternMatches } from '#domain/session/access/rights.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
-import { headerOf, operationOf, watchKeys, type StoredKey } from '#transport/account-keys.ts';
+import { watchKeys } from '#transport/account-keys.ts';
 import { onAbort } from '#transport/listeners.ts';
 import { memoryFor } from '#commands/account/content-access.ts';
 import { firstRevision } from '#commands/account/jobs.ts';
@@ -20,7 +20,6 @@ const rowBytes = 220;
 const watchBytes = 256 * 1024;
 
 interface WatchedBucket extends OwnBucket {
-  readonly clock: Pick<Clock, 'after'>;
   readonly readName: () => Queried<string | undefined>;
 }
 
@@ -43,7 +42,7 @@ export class WatchedKeys {
   #refusal: OverBudget | null = null;
 
   constructor(
-    { transport, place, clock, readName }: WatchedBucket,
+    { transport, place, readName }: WatchedBucket,
     filter: string,
     private readonly lease: ContentLease,
     after: Promise<void> = Promise.resolve(),
@@ -55,9 +54,9 @@ export class WatchedKeys {
       this.#changed();
     };
     // For `a*`, older servers begin with `ab` too, but would not tell of its changes.
-    const key = (entry: StoredKey) => {
+    const key = (entry: DeliveredMessage) => {
       const row = keyRowOf(entry, place.bucket);
-      if (patternMatches(filter, row.key.split('.'))) this.#take(row);
+      if (filter === '>' || patternMatches(filter, row.key.split('.'))) this.#take(row);
     };
     const listener = { key, complete };
     const { signal } = this.#stop;
@@ -67,8 +66,8 @@ export class WatchedKeys {
         const name = await readName();
         if (!name.ok) return name.error;
         const stored = { ...place, storedAs: name.value };
-        const watched = await watchKeys(transport, stored, filter, listener, { clock, signal });
-        return watched.ok ? null : clientFailure(watched.error);
+        const fault = await watchKeys(transport, stored, filter, listener, signal);
+        return fault && clientFailure(fault);
       })
       .then((failure) => this.#refusal ?? failure)
       .finally(() => {
@@ -144,26 +143,4 @@ export class WatchedKeys {
     this.#stop.abort();
     this.lease.release();
   }
-}
-
-const operations: Readonly<Record<StoredKey['operation'], KeyOperation>> = {
-  PUT: 'put',
-  DEL: 'delete',
-  PURGE: 'purge',
-};
-
-export function keyRowOf(entry: StoredKey, bucket: string): KeyRow {
-  const { key, revision, created, length } = entry;
-  const size = Number.isSafeInteger(length) && length >= 0 ? length : null;
-  const storedAs = key.slice(0, key.indexOf('.'));
-  const ttl = headerOf(entry, 'Nats-TTL');
-  return {
-    key: key.slice(storedAs.length + 1),
-    revision,
-    operation: operations[operationOf(entry)],
-    at: serverMs(created.getTime()),
-    size,
-    ...(ttl !== '' && { ttl }),
-    ...(storedAs !== bucket && { storedAs }),
-  };
 }

@@ -13,7 +13,7 @@ import type { DurationMs } from '#domain/base/time.ts';
 import { streamSince, type StreamIdentity } from '#domain/cluster/model/identity.ts';
 import { err, ok } from '#lib/result.ts';
 import { publishOver, pull, sendEachOnce, sendOnce } from '#transport/account-client.ts';
-import { writeKeys } from '#transport/account-keys.ts';
+import { writeKey } from '#transport/account-keys.ts';
 import { putObject } from '#transport/account-objects.ts';
 import { uploadRestoreData } from '#transport/account-restore.ts';
 import { replaceEntry } from '#transport/object-entries.ts';
@@ -100,7 +100,7 @@ export function senderOf({ senders, apiPrefix }: PipelineDeps) {
     publishOver,
     openPipe,
     pull,
-    writeKeys,
+    writeKey,
     putObject,
     replaceEntry,
     uploadRestoreData,

@@ -2,7 +2,7 @@ import type { RequestEnding, SubjectRequestArgs } from '#domain/live-subjects/re
 import { matchesStreamSubjects } from '#domain/publishing/publish-subject.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { ok } from '#lib/result.ts';
-import { readHeaderBlock } from '#wire/ops/stored-message.ts';
+import { readHeaderBlock } from '#domain/messages/reading/header-block.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { admit, admitTo } from '#commands/interlock/interlock.ts';
 import { countHarmless } from '#commands/publishing/harmless.ts';

@@ -7,7 +7,7 @@ import type { Queried } from '#collect/jetstream/client.ts';
 import { randomId } from '#lib/random-id.ts';
 import { err, ok } from '#lib/result.ts';
 import { sleep } from '#lib/waiting.ts';
-import { readDeliveries, type Delivery } from '#wire/ops/delivered-message.ts';
+import { readDeliveries, type Delivery } from '#domain/messages/reading/delivered-message.ts';
 import type { StoredMessage } from '#wire/ops/stored-message.ts';
 import { placedConsumerReply, type PlacedConsumer } from '#wire/ops/verification.ts';
 import type { PipelineDeps } from '#commands/deps.ts';

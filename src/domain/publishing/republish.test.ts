@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readHeaderBlock } from '#wire/ops/stored-message.ts';
+import { readHeaderBlock } from '#domain/messages/reading/header-block.ts';
 import { streamConfig } from '#wire/stream.ts';
 import { serverMs } from '#domain/base/time.ts';
 import type { StreamMessage } from '#domain/messages/reading/messages.ts';

@@ -4,7 +4,7 @@ import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { ServerMs } from '#domain/base/time.ts';
 import type { AccountQueryError } from '#domain/account/queries.ts';
-import { isMarker } from '#domain/buckets/key-marker.ts';
+import { isMarker } from '#domain/buckets/key-row.ts';
 import { headerValue } from '#domain/failures/copy-headers.ts';
 import type { OpError } from '#domain/session/access/errors.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';

@@ -70,7 +70,7 @@ it('keeps large contents within their limits, and off the monitoring connection'
 it('cuts a list of keys that fills its budget, and refuses one that finds the budget taken', async () => {
   const { server } = await startByFlags((await ensureNatsServer({ line: newestLine })).path, 1);
   const { holder } = await serveCluster({ server });
-  const { transport, clock } = holder.session!.modules!.get(ActionsModule).commandDeps();
+  const { transport } = holder.session!.modules!.get(ActionsModule).commandDeps();
   const bucket = await transport.link!.native!.jetstream().views.kv('b');
   await Promise.all(Array.from({ length: 50 }, (_, n) => bucket.put(`key${n}`, 'x')));
   const listWith = async (limitBytes: number) => {
@@ -78,7 +78,11 @@ it('cuts a list of keys that fills its budget, and refuses one that finds the bu
     const grow = () => (grants-- > 0 ? null : ({ kind: 'overBudget', of: 'account', limitBytes } as const));
     const lease = { grow, turn: () => Promise.resolve(), release: () => undefined };
     const readName = () => Promise.resolve({ ok: true, value: 'b' } as const);
-    const list = new WatchedKeys({ transport, place: { api: '$JS.API', bucket: 'b' }, clock, readName }, '>', lease);
+    const list = new WatchedKeys(
+      { transport, place: { api: '$JS.API', bucket: 'b', stream: 'KV_b' }, readName },
+      '>',
+      lease,
+    );
     const left = new AbortController();
     const followed = list.follow(() => undefined, left.signal);
     await list.filled;

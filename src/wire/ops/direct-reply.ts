@@ -2,8 +2,9 @@ import type { Count } from '#domain/base/count.ts';
 import { serverMs, type ServerMs } from '#domain/base/time.ts';
 import { lenientText } from '#domain/messages/bodies/utf8.ts';
 import type { MessageHeaders } from '#domain/messages/reading/messages.ts';
-import { numberIn } from './delivered-message.ts';
-import { readHeaderBlock, type StoredMessage } from './stored-message.ts';
+import { numberIn } from '#domain/messages/reading/delivered-message.ts';
+import { readHeaderBlock } from '#domain/messages/reading/header-block.ts';
+import type { StoredMessage } from './stored-message.ts';
 
 /** One reply to a `DIRECT.GET` for a batch: a message, or why there is none. */
 export type DirectReply =

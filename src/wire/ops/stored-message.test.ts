@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '#testing/property.ts';
 import { bytes } from '#wire/fixtures/fixtures.ts';
-import { readHeaderBlock, storedMessageReply } from './stored-message.ts';
+import { readHeaderBlock } from '#domain/messages/reading/header-block.ts';
+import { storedMessageReply } from './stored-message.ts';
 
 const read = (json: unknown) => storedMessageReply.read(bytes(JSON.stringify(json)));
 const text = (array: Uint8Array) => new TextDecoder().decode(array);

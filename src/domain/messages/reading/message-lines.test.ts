@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readHeaderBlock } from '#wire/ops/stored-message.ts';
+import { readHeaderBlock } from '#domain/messages/reading/header-block.ts';
 import { serverMs } from '#domain/base/time.ts';
 import { JsonWriter } from './json-writer.ts';
 import { summaryLine, writeMessageLine, type SavedSearch } from './message-lines.ts';

@@ -1,8 +1,8 @@
 import { count, type Count } from '#domain/base/count.ts';
 import { serverMs, type ServerMs } from '#domain/base/time.ts';
 import { lenientText } from '#domain/messages/bodies/utf8.ts';
-import type { MessageHeaders } from '#domain/messages/reading/messages.ts';
-import { readHeaderBlock, type StoredMessage } from './stored-message.ts';
+import { readHeaderBlock } from './header-block.ts';
+import type { MessageHeaders, StreamMessage } from './messages.ts';
 
 /** A message from a consumer, none of it decoded. */
 export interface Delivery {
@@ -19,14 +19,14 @@ const [dot, zero, atSign] = [0x2e, 0x30, 0x40];
  * Reads the deliveries of one consumer. It stops at the first that does not have the expected number, because a delivery
  * that was lost on its way would look like a deleted message.
  */
-export function readDeliveries(deliveries: readonly Delivery[], firstNumber: number): readonly StoredMessage[] {
+export function readDeliveries(deliveries: readonly Delivery[], firstNumber: number): readonly DeliveredMessage[] {
   const ack = lenientText(deliveries[0]?.reply ?? new Uint8Array());
   // `$JS.ACK`, optionally a domain and an account, the stream and the consumer, and 1 for the first attempt.
   const [prefix] =
     /^\$JS\.ACK(?:(?:\.[^.]*){2}\.1\.(?=(?:\d+\.){3}\d+(?:@|$))|(?:\.[^.]*){4}\.1\.(?=(?:\d+\.){3}\d))/.exec(ack) ?? [];
   if (prefix === undefined) return [];
   const start = new TextEncoder().encode(prefix).length;
-  const messages: StoredMessage[] = [];
+  const messages: DeliveredMessage[] = [];
   for (const delivery of deliveries) {
     const { reply } = delivery;
     const afterSeq = reply.indexOf(dot, start);
@@ -48,7 +48,7 @@ export function numberIn(bytes: Uint8Array, from: number, to: number): Count {
 let second = { number: NaN, text: '' };
 
 /** What a search rarely needs is made only on request. Do not copy one by spreading it. */
-class DeliveredMessage implements StoredMessage {
+export class DeliveredMessage implements Omit<StreamMessage, 'opened'> {
   readonly headerBlock: Uint8Array;
   readonly body: Uint8Array;
   #headers: MessageHeaders | undefined;
@@ -68,6 +68,12 @@ class DeliveredMessage implements StoredMessage {
     const { subject, reply } = this.delivery;
     const cut = reply.indexOf(atSign, this.timeAt);
     return cut < 0 ? lenientText(subject) : `${lenientText(reply, cut + 1)}@${lenientText(subject)}`;
+  }
+
+  /** The consumer had nothing more to deliver. */
+  get isLast(): boolean {
+    const { reply } = this.delivery;
+    return reply[reply.indexOf(dot, this.timeAt) + 1] === zero;
   }
 
   get headers(): MessageHeaders {
