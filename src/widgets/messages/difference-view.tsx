@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { useMemo } from 'react';
-import { commonEnds, lineDifference, type DifferenceRow } from '#domain/messages/bodies/line-difference.ts';
+import { lineDifference, type DifferenceRow } from '#domain/messages/bodies/line-difference.ts';
 import { literalContent } from '#text/literal.ts';
 import { useTranslation } from '#ui/translate.ts';
 
@@ -118,4 +118,13 @@ function changeIn(text: string, other: string | null): readonly [string, string,
   const { start, end } = commonEnds(words, wordsOf(other ?? /^\s*/.exec(text)?.[0] ?? ''));
   const part = (from: number, to?: number) => words.slice(from, to).join('');
   return [part(0, start), part(start, words.length - end), part(words.length - end)];
+}
+
+/** How many items two lists have in common at their start, and then at their end. */
+function commonEnds(a: readonly string[], b: readonly string[]) {
+  const most = Math.min(a.length, b.length);
+  let [start, end] = [0, 0];
+  while (start < most && a[start] === b[start]) start += 1;
+  while (start + end < most && a.at(-1 - end) === b.at(-1 - end)) end += 1;
+  return { start, end };
 }

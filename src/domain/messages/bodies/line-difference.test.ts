@@ -20,3 +20,9 @@ test.prop([lines, lines], tries(200))('shows every line of both sides, in order'
   expect([rows.flatMap((row) => row.before ?? []), rows.flatMap((row) => row.after ?? [])]).toEqual([before, after]);
   expect(rows.every((row) => row.isSame === (row.before === row.after))).toBe(true);
 });
+
+it('finds the few changes of a long text, and still shows every line of two unrelated ones', () => {
+  const long = Array.from({ length: 5000 }, (_, at) => String(at));
+  const changed = (after: readonly string[]) => lineDifference(long, after).filter(({ isSame }) => !isSame).length;
+  expect([changed(['first', ...long, 'last']), changed(long.toReversed())]).toEqual([2, 5000]);
+});
