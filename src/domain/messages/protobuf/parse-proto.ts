@@ -16,6 +16,7 @@ import {
 import protobuf, { type Enum, type FieldBase, type Namespace, type ReflectionObject, type Type } from 'protobufjs';
 import { isRecord } from '#lib/is-record.ts';
 import { type Result, ok, err } from '#lib/result.ts';
+import { parse } from './parser.ts';
 import type { SchemaFault } from './schema-fault.ts';
 
 /*
@@ -42,8 +43,6 @@ const scalars: ReadonlyMap<string, FieldType> = new Map(
     sfixed64: FieldType.SFIXED64,
   }),
 );
-
-const parse = (text: string) => protobuf.parse(text, new protobuf.Root(), { keepCase: true });
 
 /** Reads the messages and enums of a `.proto` file. Services, extensions and custom options say nothing about a body. */
 export function parseProto(name: string, text: string): Result<FileDescriptorProto, SchemaFault> {

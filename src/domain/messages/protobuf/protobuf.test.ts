@@ -210,3 +210,25 @@ describe('the type of a message', () => {
     },
   );
 });
+
+describe('what protoc accepts', () => {
+  it('reads a group in a oneof', async () => {
+    const source =
+      'syntax = "proto2"; message A { oneof kind { string text = 1; group Pair = 2 { optional int32 x = 3; } } }';
+    const types = new ProtobufTypes(await compiled(new File([source], 'a.proto')));
+    const bytes = Uint8Array.of(0x13, 0x18, 7, 0x14);
+    expect(valueOf(types.decode('A', bytes))).toEqual({ pair: { x: 7 } });
+    expect(valueOf(types.encode('A', '{"pair": {"x": 7}}'))).toEqual(bytes);
+    expect(types.encode('A', '{"text": "a", "pair": {}}').ok).toBe(false);
+  });
+
+  it('reads options in angle brackets, beside maps and texts that have some', async () => {
+    const file = proto(
+      'a.proto',
+      'option (doc) = { info: < title: "a > b" tags: [< name: "x" >] > /* < */ };',
+      'message A { map<string, int32> counts = 1 [(rules) = { map < min: 1 > }, json_name = "<n>"]; }',
+    );
+    const types = new ProtobufTypes(await compiled(file));
+    expect(valueOf(types.decode('A', Uint8Array.of(10, 5, 10, 1, 97, 16, 2)))).toEqual({ '<n>': { a: 2 } });
+  });
+});
