@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { ClusterRow } from '#contract/features/cluster.ts';
 import { add, type Count } from '#domain/base/count.ts';
 import type { ServerModel } from '#domain/cluster/model/cluster-model.ts';
-import { unavailableStreams } from '#domain/cluster/model/summary.ts';
+import { availableStreams, unavailableStreams } from '#domain/cluster/model/summary.ts';
 import type { Trend, TrendLine } from '#domain/cluster/trends/trend.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
 import {
@@ -34,7 +34,6 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
   const { cpu, messages, rate, storage } = trend?.lines ?? {};
   const isLive = link === 'live';
   const responding = servers.filter(({ presence }) => presence.kind === 'answering').length;
-  const available = summary.streams - unavailableStreams(summary) - summary.unknown - summary.electing;
   const up = isLive && servers.length > 0 ? responding : null;
   const isCounted = summary.reading === null;
   const now = formatRateParts(rate?.latest ?? null);
@@ -52,7 +51,7 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
         value={formatCount(up)}
         isShort={up !== null && up < summary.servers}
         unit={t('overview:tile.responding', { whole: summary.servers })}
-        line={cpu}
+        line={trend?.lines.responding}
       />
       <Tile
         id="streams"
@@ -66,10 +65,10 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
                 messages: joinValueAndUnit(formatCountParts(messages.latest)),
               })
         }
-        value={formatCount(isLive && isCounted ? available : null)}
+        value={formatCount(isLive && isCounted ? availableStreams(summary) : null)}
         isShort={isLive && isCounted && unavailableStreams(summary) > 0}
         unit={t('overview:tile.available', { whole: isCounted ? summary.streams : unknownText })}
-        line={messages}
+        line={trend?.lines.available}
       />
       <Tile
         id="rate"

@@ -15,7 +15,7 @@ const minPieceValues = 32 * 1024;
 const savedTable = v.object({
   kind: v.picklist(trendKinds),
   range: v.picklist(trendRanges),
-  /** A table with other metrics than today's is left out. */
+  /** In the order of the values, with commas between them. */
   metrics: v.string(),
   ids: v.array(v.nullable(v.string())),
   frames: v.array(
@@ -53,13 +53,26 @@ export function* savedTrends(
 /** A table whose values are damaged starts empty. */
 export function restoreTrends({ tables }: TrendHistory, items: readonly SavedTable[], now: LocalMs): void {
   for (const { kind, range, metrics, ids, frames, values } of items) {
-    const floats = metrics === trendMetrics[kind].join() ? inflated(values) : null;
+    const floats = inflated(values);
     if (floats?.length !== frames.reduce((sum, { size }) => sum + size, 0)) continue;
     let end = 0;
-    const filled = frames.map(({ size, ...frame }) => ({ ...frame, values: floats.subarray(end, (end += size)) }));
+    const filled = frames.map(({ size, ...frame }) => ({
+      ...frame,
+      values: rearranged(floats.subarray(end, (end += size)), metrics.split(','), trendMetrics[kind]),
+    }));
     tables[kind][range].restore({ ids, frames: filled }, now);
   }
   for (const kind of trendKinds) catchUpWeeks(kind, tables[kind]);
+}
+
+/** Another release may have recorded other metrics. Those that it lacked are unknown. */
+function rearranged(values: Float32Array, from: readonly string[], to: readonly string[]): Float32Array {
+  if (from.join() === to.join()) return values;
+  const offsets = to.map((metric) => from.indexOf(metric));
+  return new Float32Array(Math.floor(values.length / from.length) * to.length).map((_, index) => {
+    const offset = offsets[index % to.length] ?? -1;
+    return offset < 0 ? NaN : (values[Math.floor(index / to.length) * from.length + offset] ?? NaN);
+  });
 }
 
 /** In pieces that join to one stream, because a copy of all values would double their memory. */

@@ -98,7 +98,11 @@ function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend, axis: 
     shade,
     ...(lines[metric] ?? { values: [], latest: null }),
   });
-  const lane = (metric: Exclude<TrendMetric, 'messages' | 'underReplicated'>, unit: Unit, label: string): Lane => ({
+  const lane = (
+    metric: Exclude<TrendMetric, 'messages' | 'underReplicated' | 'available' | 'responding'>,
+    unit: Unit,
+    label: string,
+  ): Lane => ({
     id: metric,
     title: t(`trends:lane.${metric}`),
     layers: [layer(metric, label)],

@@ -89,3 +89,8 @@ export interface LoadProgress<Total = number | null> {
 export function unavailableStreams({ unreachable, noQuorum, leaderless }: Summary): number {
   return unreachable + noQuorum + leaderless;
 }
+
+/** Streams that are known to have a leader. */
+export function availableStreams(summary: Summary): number {
+  return summary.streams - unavailableStreams(summary) - summary.unknown - summary.electing;
+}

@@ -115,6 +115,17 @@ describe('a failure', () => {
     expect(recorder.trend('stream', keyOf('B', 'SHOP')).lines.rate?.values.slice(-2)).toEqual([null, null]);
   });
 
+  it('of a server shows in how many servers respond and how many streams are available', () => {
+    const recorder = new TrendRecorder().run(10, busy);
+    const counts = () => {
+      const { responding, available } = recorder.trend('cluster').lines;
+      return [responding?.values.at(-1), available?.values.at(-1)];
+    };
+    expect(counts()).toEqual([3, 2]);
+    recorder.run(20, (seconds) => busy(seconds).kill('n3'));
+    expect(counts()).toEqual([2, 1]);
+  });
+
   it('of a server leaves no gap in the total when its only replicas return', () => {
     const recorder = new TrendRecorder().run(10, busy).run(40, (seconds) => busy(seconds).kill('n3'));
     expect(rateOf(recorder.run(10, busy))?.values.slice(-3)).toEqual([10, 10, 14]);
@@ -124,7 +135,7 @@ describe('a failure', () => {
     const recorder = new TrendRecorder().run(10, busy);
     recorder.replay.then(9000, [{ kind: 'link', at: at(9000), link: 'reconnecting' }]);
     const lines = Object.values(recorder.run(10, () => null).trend('cluster').lines);
-    expect(lines.flatMap(({ values, latest }) => [...values.slice(2), latest])).toEqual(new Array(21).fill(null));
+    expect(lines.flatMap(({ values, latest }) => [...values.slice(2), latest])).toEqual(new Array(27).fill(null));
   });
 
   it.each([15, 30, 300])('in which Conclave stood still for %i s does not end with a rate of 0', (pause) => {

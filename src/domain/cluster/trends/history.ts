@@ -1,7 +1,7 @@
 import type { StreamKey } from '#domain/base/ids.ts';
 import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import { unavailableStreams } from '#domain/cluster/model/summary.ts';
+import { availableStreams, unavailableStreams } from '#domain/cluster/model/summary.ts';
 import type { Meter } from './meter.ts';
 import type { SampleSink } from './sample.ts';
 import { knowsNoStream, Sampler, type StreamTrouble } from './sampler.ts';
@@ -45,7 +45,7 @@ function byKind<Value>(make: (kind: TrendKind) => Value): ByKind<Value> {
   };
 }
 
-const noTrouble: StreamTrouble = { unavailable: NaN, underReplicated: NaN };
+const noTrouble: StreamTrouble = { unavailable: NaN, underReplicated: NaN, available: NaN };
 
 /** Rates, storage and backlog over time: ten minutes of every row, a day of the most important, and 14 days coarsely. */
 export class TrendHistory {
@@ -186,5 +186,6 @@ function worseOf(known: StreamTrouble, model: ClusterModel): StreamTrouble {
   return {
     unavailable: Math.max(known.unavailable || 0, unavailableStreams(summary)),
     underReplicated: Math.max(known.underReplicated || 0, summary.underReplicated),
+    available: Math.min(Number.isNaN(known.available) ? Infinity : known.available, availableStreams(summary)),
   };
 }

@@ -9,10 +9,11 @@ import { ConsumerSampler, type SampleRun } from './consumer-sampler.ts';
 import { Meter } from './meter.ts';
 import { isOlder, wasCreatedSince, type SampleSink } from './sample.ts';
 
-/** The most streams that were unavailable and under-replicated since the last sample. */
+/** The most streams that were unavailable and under-replicated since the last sample, and the fewest available. */
 export interface StreamTrouble {
   readonly unavailable: number;
   readonly underReplicated: number;
+  readonly available: number;
 }
 
 interface Sums {
@@ -52,8 +53,12 @@ export class Sampler {
       total.unprocessed += unprocessed;
     }
     const hasRate = !Number.isNaN(total.rate);
-    const { storage, cpu } = sampleServers(model, (server) => (hasRate ? (led.get(server) ?? 0) : NaN), put);
-    const { unavailable, underReplicated } = trouble;
+    const { storage, cpu, responding } = sampleServers(
+      model,
+      (server) => (hasRate ? (led.get(server) ?? 0) : NaN),
+      put,
+    );
+    const { unavailable, underReplicated, available } = trouble;
     put('cluster', '', [
       total.rate,
       storage,
@@ -62,6 +67,9 @@ export class Sampler {
       total.unprocessed,
       unavailable,
       underReplicated,
+      available,
+      // The first replies after connecting are no outage of the other servers.
+      isRead ? responding : NaN,
     ]);
     for (const [id, meter] of this.meters.stream) if (meter.sample !== this.#sample) this.meters.stream.delete(id);
   }
@@ -142,11 +150,13 @@ const maxServerAge: DurationMs = 65_000;
 function sampleServers(model: ClusterModel, rateOf: (server: ServerName) => number, put: SampleSink) {
   const stored: number[] = [];
   const loads: number[] = [];
+  let responding = 0;
   const current = <Value>(value: Value | null, at: number | null) =>
     at !== null && model.now - at <= maxServerAge ? value : null;
   for (const server of model.servers.values()) {
     if (server.totals !== null) stored.push(approximate(server.totals.storage));
     if (server.presence.kind !== 'answering') continue;
+    responding += 1;
     const [totals, load] = [current(server.totals, server.totalsAt), current(server.load, server.loadAt)];
     if (load !== null) loads.push(load.cpu);
     put('server', server.name, [
@@ -158,5 +168,5 @@ function sampleServers(model: ClusterModel, rateOf: (server: ServerName) => numb
     ]);
   }
   const sum = (values: readonly number[]) => (values.length === 0 ? NaN : values.reduce((a, b) => a + b));
-  return { storage: sum(stored), cpu: sum(loads) / loads.length };
+  return { storage: sum(stored), cpu: sum(loads) / loads.length, responding };
 }

@@ -19,8 +19,14 @@ export interface SavedTable {
   readonly frames: readonly Frame[];
 }
 
-/** A short outage must not vanish in the mean of a long step, so these keep their maximum. */
-const peaks: ReadonlySet<TrendMetric> = new Set(['unavailable', 'underReplicated']);
+/** A short outage must not vanish in the mean of a long step, so these keep their worst value. */
+const worst: Readonly<Partial<Record<TrendMetric, Worse>>> = {
+  unavailable: Math.max,
+  underReplicated: Math.max,
+  available: Math.min,
+  responding: Math.min,
+};
+type Worse = (a: number, b: number) => number;
 
 /**
  * The history of many subjects over one length of time. It takes four bytes per value, and no object per subject: a
@@ -28,7 +34,7 @@ const peaks: ReadonlySet<TrendMetric> = new Set(['unavailable', 'underReplicated
  */
 export class TrendTable {
   readonly #metrics: readonly TrendMetric[];
-  readonly #isPeak: readonly boolean[];
+  readonly #worse: readonly (Worse | undefined)[];
   readonly #length: DurationMs;
   readonly #places = new Map<string, number>();
   readonly #ids: (string | null)[] = [];
@@ -46,7 +52,7 @@ export class TrendTable {
 
   constructor(metrics: readonly TrendMetric[], length: DurationMs) {
     this.#metrics = metrics;
-    this.#isPeak = metrics.map((metric) => peaks.has(metric));
+    this.#worse = metrics.map((metric) => worst[metric]);
     this.#length = length;
   }
 
@@ -143,9 +149,7 @@ export class TrendTable {
       this.#latest[first + index] = value;
       const count = Number.isNaN(known) ? 1 : (this.#counts[first + index] ?? 0) + 1;
       this.#counts[first + index] = count;
-      if (Number.isNaN(known)) frame.values[first + index] = value;
-      else if (this.#isPeak[index]) frame.values[first + index] = Math.max(known, value);
-      else frame.values[first + index] = known + (value - known) / count;
+      frame.values[first + index] = count === 1 ? value : merge(known, value, count, this.#worse[index]);
     }
   }
 
@@ -171,7 +175,6 @@ export class TrendTable {
   read(id: string, metric: TrendMetric, from: number, step: DurationMs, points: (number | null)[]): void {
     const [place, offset] = [this.#places.get(id), this.#metrics.indexOf(metric)];
     if (place === undefined || offset < 0) return;
-    const isPeak = this.#isPeak[offset];
     let [filling, merged] = [-1, 0];
     for (const frame of this.#frames) {
       const value = frame.values[place * this.#metrics.length + offset] ?? NaN;
@@ -185,7 +188,7 @@ export class TrendTable {
           points[index] = value;
         } else if (index === filling) {
           merged += 1;
-          points[index] = isPeak ? Math.max(known, value) : known + (value - known) / merged;
+          points[index] = merge(known, value, merged, this.#worse[offset]);
         }
       }
     }
@@ -208,7 +211,7 @@ export class TrendTable {
     for (const id of ids) {
       const place = this.#places.get(id);
       if (place === undefined) continue;
-      yield [id, this.#isPeak.map((isPeak, offset) => mergedAt(frames, place * this.#metrics.length + offset, isPeak))];
+      yield [id, this.#worse.map((worse, offset) => mergedAt(frames, place * this.#metrics.length + offset, worse))];
     }
   }
 
@@ -270,13 +273,18 @@ export class TrendTable {
   }
 }
 
-function mergedAt(frames: readonly Frame[], index: number, isPeak: boolean): number {
+/** `count` includes the new value. */
+function merge(known: number, value: number, count: number, worse: Worse | undefined): number {
+  return worse ? worse(known, value) : known + (value - known) / count;
+}
+
+function mergedAt(frames: readonly Frame[], index: number, worse: Worse | undefined): number {
   let [merged, count] = [0, 0];
   for (const { values } of frames) {
     const value = values[index] ?? NaN;
     if (Number.isNaN(value)) continue;
     count += 1;
-    merged = isPeak ? Math.max(merged, value) : merged + (value - merged) / count;
+    merged = count === 1 ? value : merge(merged, value, count, worse);
   }
   return count === 0 ? NaN : merged;
 }

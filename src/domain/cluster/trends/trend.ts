@@ -6,9 +6,20 @@ import { historyLength } from '#domain/cluster/model/history-query.ts';
 /**
  * What is recorded for each kind of subject. `rate`: messages per second stored, or delivered by a consumer; a server
  * counts the streams that it leads. `storage`: bytes. `cpu`: per cent of one core, for the cluster its servers' mean.
+ * `available` counts streams, and `responding` servers.
  */
 export const trendMetrics = {
-  cluster: ['rate', 'storage', 'messages', 'cpu', 'unprocessed', 'unavailable', 'underReplicated'],
+  cluster: [
+    'rate',
+    'storage',
+    'messages',
+    'cpu',
+    'unprocessed',
+    'unavailable',
+    'underReplicated',
+    'available',
+    'responding',
+  ],
   account: ['rate', 'storage', 'unprocessed'],
   server: ['rate', 'storage', 'cpu', 'memory', 'connections'],
   stream: ['rate', 'storage', 'unprocessed'],
