@@ -11,7 +11,7 @@ import { writing } from './flows.tsx';
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const text = () => document.querySelector('main')!.textContent;
 
-it('a server that is down is named after the problem, and the only account is not named', async () => {
+it('a server that is down is named first, and the only account is not named', async () => {
   const cluster = realisticCluster();
   const down = realisticServers[2]!;
   const { goTo } = await openConsole(code, cluster, 'streams');
@@ -21,10 +21,11 @@ it('a server that is down is named after the problem, and the only account is no
   nodeOf(cluster, down).up = false;
   await goTo(`streams/%24G/${shardName('ORDER_FULFILLMENT', 0)}`);
   await until(() => expect(text()).toContain(`${down} is not responding. The stream still accepts writes.`));
-  await until(() => screen.getByText(`A server is not responding: ${down}`, { exact: false }));
+  await until(() => expect(screen.getByTestId('incident-banner').textContent).toMatch(RegExp(`^${down} is not`)));
 
   await goTo(screen.getByText('Open guide').getAttribute('href')!.replace(`#/c/${cluster.name}/`, ''));
   const guide = await until(() => screen.getByTestId('incident-guide'));
+  expect(guide.querySelector('h2')?.textContent).toBe(`${down} is not responding`);
   await until(() => expect(guide.textContent).toMatch(/Do now.*Impact.*_DLQ/));
   expect(guide.textContent).not.toContain('$G /');
 });

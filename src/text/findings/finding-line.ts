@@ -3,7 +3,7 @@ import type { Finding, FindingSubject } from '#domain/cluster/diagnosis/finding.
 import { literal } from '#text/literal.ts';
 import { formatList, formatNumber, joinFacts } from '#text/locale.ts';
 import type { Translate } from '#text/translator.ts';
-import { describeFinding, findingPredicate, formatValue, subjectText } from './finding-text.ts';
+import { describeFinding, findingPredicate, findingTitle, formatValue, subjectText } from './finding-text.ts';
 
 /** A finding as one line of a list: "packing", "is falling behind", "712 unprocessed", "APP / ORDERS". */
 export interface FindingLine {
@@ -51,6 +51,18 @@ export function findingLine(t: Translate, finding: Finding): FindingLine {
     predicate,
     figure,
     note: joinFacts([evidence.includes(literal(place)) ? '' : literal(place), evidence]),
+  };
+}
+
+/** A finding as a heading: "packing is falling behind", "712 unprocessed", "APP / ORDERS". */
+export function findingHeading(t: Translate, finding: Finding) {
+  const [first] = finding.subjects;
+  const { name, place } = partsOf(first);
+  const isOfOne = finding.count === 1;
+  return {
+    title: isOfOne && place !== '' ? findingTitle(t, finding, name) : describeFinding(t, finding).title,
+    figure: isOfOne ? figureOf(t, finding) : '',
+    place: isOfOne ? literal(place) : '',
   };
 }
 

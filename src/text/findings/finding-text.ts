@@ -73,6 +73,11 @@ export function findingPredicate(t: Translate, finding: Described): string {
   return start === undefined ? findingHeadline(t, finding).problem : title.slice(start.length).trim();
 }
 
+/** The title with another name for its subject: "packing is stalled". */
+export function findingTitle(t: Translate, finding: Described, name: string): string {
+  return textOf(t, finding, 'title', fullName(name));
+}
+
 export function intentTitle(t: Translate, { code, name }: Pick<FindingIntent, 'code' | 'name'>): string {
   return t(messageOf({ code, values: {} }, 'title'), { subject: fullName(name), count: 1 });
 }

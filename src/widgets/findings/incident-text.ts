@@ -1,6 +1,6 @@
 import type { Finding, Severity } from '#domain/cluster/diagnosis/finding.ts';
-import { leadFinding, type Incident, type Triage } from '#domain/cluster/diagnosis/incident.ts';
-import { describeFinding, findingHeadline, subjectText } from '#text/findings/finding-text.ts';
+import type { Incident, Triage } from '#domain/cluster/diagnosis/incident.ts';
+import { subjectText } from '#text/findings/finding-text.ts';
 import { literal } from '#text/literal.ts';
 import { formatList, formatMoment, joinFacts } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';
@@ -21,15 +21,6 @@ export function findingTone({ phase, severity }: Finding, isLive: boolean): Tone
 
 export function withPhase(t: Translate, { phase }: Incident, title: string): string {
   return phase === 'open' ? title : t(`incidents:titled.${phase}`, { title });
-}
-
-/** What an incident is, and the first thing to do. */
-export function summariseIncident(t: Translate, incident: Incident) {
-  const lead = leadFinding(incident);
-  return {
-    title: withPhase(t, incident, findingHeadline(t, lead).text),
-    firstStep: describeFinding(t, lead).steps[0] ?? '',
-  };
 }
 
 /** The one step that ends an outage: only where a single vote is missing, which any of the absent servers would give. */

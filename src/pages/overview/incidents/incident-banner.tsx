@@ -6,13 +6,14 @@ import { useIncidents } from '#state/cluster/use-incidents.ts';
 import { useCluster } from '#state/cluster/use-rows.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
-import { findingHeadline } from '#text/findings/finding-text.ts';
+import { findingHeading } from '#text/findings/finding-line.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
 import { joinFacts } from '#text/locale.ts';
 import { paths } from '#text/paths.ts';
 import { ButtonLink } from '#ui/button.tsx';
 import { Mark } from '#ui/mark.tsx';
 import { useTranslation } from '#ui/translate.ts';
-import { incidentTone, summariseIncident } from '#widgets/findings/incident-text.ts';
+import { incidentTone, withPhase } from '#widgets/findings/incident-text.ts';
 import { IncidentAge } from './incident-rows.tsx';
 import { link } from './subject-links.tsx';
 import { useGuideHref } from './use-guide-href.ts';
@@ -85,14 +86,17 @@ function Row({ incident, finding, isSelected }: RowProps) {
   const { t } = useTranslation();
   const isLive = useIsCurrent()(incident);
   const href = useGuideHref()(incident.id);
-  const { title, firstStep } = summariseIncident(t, incident);
-  const step = useIsProviders(incident) ? t('incidents:forProvider.all') : firstStep;
-  const own = finding === leadFinding(incident) ? '' : findingHeadline(t, finding).text;
+  const lead = leadFinding(incident);
+  const step = useIsProviders(incident) ? t('incidents:forProvider.all') : describeFinding(t, lead).steps[0];
+  const facts = [...new Set([lead, finding])].flatMap((one) => {
+    const { title, figure } = findingHeading(t, one);
+    return [title, one.phase === 'open' ? figure : ''];
+  });
   return (
     <div data-testid="incident-banner" className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1.5">
       <Mark tone={incidentTone(incident, isLive)} label={t(`incidents:severity.${incident.severity}`)} size={14} />
       <div className="min-w-0 flex-1 basis-52 wrap-anywhere">
-        <p className="type-strong">{joinFacts([title, own])}</p>
+        <p className="type-strong">{withPhase(t, incident, joinFacts(facts))}</p>
         <p className="text-text-2">{step}</p>
       </div>
       <span className="type-small ml-auto text-text-2">

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useId, useRef, type Ref } from 'react';
 import { findAddressed } from '#domain/cluster/diagnosis/concern.ts';
 import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
 import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
@@ -9,8 +9,8 @@ import { timesOf } from '#domain/cluster/diagnosis/outage-times.ts';
 import { useIncidents } from '#state/cluster/use-incidents.ts';
 import { useDocumentFlows, useFlows } from '#state/flows.tsx';
 import { useMay } from '#state/sign-in/use-person.ts';
-import { findingHeadline } from '#text/findings/finding-text.ts';
-import { formatMoment } from '#text/locale.ts';
+import { findingHeading } from '#text/findings/finding-line.ts';
+import { formatMoment, joinFacts } from '#text/locale.ts';
 import { IconButton } from '#ui/button.tsx';
 import { Mark } from '#ui/mark.tsx';
 import { offerFocus } from '#ui/offer-focus.ts';
@@ -18,7 +18,6 @@ import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { findingTone, incidentTone, triageText, withPhase } from '#widgets/findings/incident-text.ts';
 import { ManualLink } from '#widgets/manual-link.tsx';
-import { Name } from '#widgets/name.tsx';
 import { CopySummary } from './copy-summary.tsx';
 import { GuideSections } from './guide-sections.tsx';
 import { IncidentAge } from './incident-rows.tsx';
@@ -71,12 +70,10 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           />
         )}
         <div className="min-w-0 flex-1 wrap-anywhere">
-          <h2 id={headingId} ref={heading} tabIndex={-1} className="type-title outline-none">
-            {incident ? <Title incident={incident} consequence={consequence} /> : t('incidents:gone.title')}
-          </h2>
+          <Title id={headingId} ref={heading} incident={incident} consequence={consequence} />
           {incident && consequence && (
             <a href={guideHref(incident.id)} className={link}>
-              {t('incidents:partOf', { title: findingHeadline(t, incident.findings[0]).text })}
+              {t('incidents:partOf', { title: findingHeading(t, incident.findings[0]).title })}
             </a>
           )}
           {incident && !consequence && (
@@ -125,14 +122,25 @@ function IntentAction({ finding }: { readonly finding: Finding }) {
   return <IntentButton request={intent === undefined ? { intend: id, code, count } : { withdraw: id }} />;
 }
 
-function Title({ incident, consequence }: { readonly incident: Incident; readonly consequence: Finding | undefined }) {
+interface TitleProps {
+  readonly id: string;
+  readonly ref: Ref<HTMLHeadingElement>;
+  readonly incident: Incident | undefined;
+  readonly consequence: Finding | undefined;
+}
+
+function Title({ incident, consequence, ...heading }: TitleProps) {
   const { t } = useTranslation();
-  const { problem: title, name } = findingHeadline(t, consequence ?? leadFinding(incident));
-  const ofConsequence = consequence?.phase === 'open' ? title : t('incidents:titled.cleared', { title });
+  const finding = consequence ?? (incident && leadFinding(incident));
+  const { title = t('incidents:gone.title'), figure = '', place = '' } = finding ? findingHeading(t, finding) : {};
+  const isOpen = (consequence ?? incident)?.phase === 'open';
+  const cleared = consequence ? t('incidents:titled.cleared', { title }) : incident && withPhase(t, incident, title);
   return (
     <>
-      <span>{consequence ? ofConsequence : withPhase(t, incident, title)}</span>
-      {name !== null && <Name text={name} className="type-strong block" />}
+      <h2 {...heading} tabIndex={-1} className="type-title outline-none">
+        {isOpen ? title : (cleared ?? title)}
+      </h2>
+      <p className="type-strong empty:hidden">{joinFacts([isOpen ? figure : '', place])}</p>
     </>
   );
 }
