@@ -17,6 +17,7 @@ function busyCluster() {
     id: 'eu',
     label: 'eu',
     labelInRoles: 'eu',
+    labels: ['us', 'eu'].map((cluster) => ({ cluster, text: `Live ${cluster}`, colour: 'violet' })),
     frameOrigins: [],
     settings: { accountPrefix: '' },
     state: { requireLock: vi.fn(), fault: vi.fn(), noteFault: vi.fn() },
@@ -26,6 +27,10 @@ function busyCluster() {
   });
   return { served, calls, release, service: linkOver<ServiceCalls>(port2, () => released) };
 }
+
+it('lists a cluster with its own coloured label', () => {
+  expect(busyCluster().served.listed().colouredLabel?.text).toBe('Live eu');
+});
 
 it('lists a busy cluster from its last report, and as unknown once that is old', async () => {
   vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });

@@ -33,6 +33,7 @@ type HandoverReach = () => Promise<readonly string[]>;
 export class ServedCluster implements ClusterTag {
   readonly id: string;
   readonly label: string | null;
+  readonly colouredLabel: ClusterTag['colouredLabel'];
   /** Its label, also if the service has no other cluster. */
   readonly labelInRoles: string;
   /** The origins that may frame its `embed.html`. */
@@ -49,10 +50,11 @@ export class ServedCluster implements ClusterTag {
 
   constructor(
     port: MessagePort | Worker,
-    { id, label, labelInRoles, frameOrigins, settings, state, terminal, fault, sibling }: ServedClusterDeps,
+    { id, label, labels, labelInRoles, frameOrigins, settings, state, terminal, fault, sibling }: ServedClusterDeps,
   ) {
     this.id = id;
     this.label = label;
+    this.colouredLabel = labels?.find(({ cluster }) => cluster === labelInRoles);
     this.labelInRoles = labelInRoles;
     this.frameOrigins = frameOrigins;
     this.hasSharedPrefix = !settings.accountPrefix.includes('{account}');
@@ -75,9 +77,15 @@ export class ServedCluster implements ClusterTag {
   }
 
   listed(): ListedCluster {
-    const { id, label } = this;
+    const { id, label, colouredLabel } = this;
     const { state, at } = this.#reported ?? { state: { name: null, key: null, ...unknownState }, at: 0 };
-    return { id, label: label ?? id, ...state, ...(performance.now() - at > maxSilence && unknownState) };
+    return {
+      id,
+      label: label ?? id,
+      colouredLabel,
+      ...state,
+      ...(performance.now() - at > maxSilence && unknownState),
+    };
   }
 
   async metrics(): Promise<ClusterMetrics> {

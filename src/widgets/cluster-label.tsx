@@ -7,7 +7,10 @@ export const ClusterLabelContext = createContext<ColouredLabel | null>(null);
 /** The label of the current cluster in its colour, or nothing if it has none. */
 export function ClusterLabel() {
   const label = use(ClusterLabelContext);
-  if (label === null) return null;
+  return label && <LabelChip label={label} />;
+}
+
+export function LabelChip({ label }: { readonly label: ColouredLabel }) {
   return (
     <span
       data-testid="cluster-label"

@@ -8,6 +8,7 @@ import { joinFacts } from '#text/locale.ts';
 import { Mark } from '#ui/mark.tsx';
 import { toneText } from '#ui/tone.ts';
 import { useTranslation } from '#ui/translate.ts';
+import { LabelChip } from '#widgets/cluster-label.tsx';
 import { useRouteInfo } from '#app/shell/route-info.ts';
 import { stateWord } from './cluster-state.ts';
 import { switchTarget } from './switch-target.ts';
@@ -27,7 +28,7 @@ export function ClusterLinks({ onFollow }: { readonly onFollow?: () => void }) {
   return (
     <nav aria-label={t('clusters:title')} onKeyDown={moveFocus}>
       {clusters.map((cluster) => {
-        const { id, label, name, mark, problems } = cluster;
+        const { id, label, colouredLabel, name, mark, problems } = cluster;
         const count = problems === null || problems === 0 ? [] : [t('shell:openProblems', { count: problems })];
         return (
           <a
@@ -46,7 +47,8 @@ export function ClusterLinks({ onFollow }: { readonly onFollow?: () => void }) {
             <Mark tone={mark} />
             <span className="min-w-0 wrap-anywhere">
               <span className="type-strong">{literal(label)}</span>{' '}
-              {name !== null && name !== label && <span className="text-text-2">{literal(name)}</span>}
+              {name !== null && name !== label && <span className="text-text-2">{literal(name)}</span>}{' '}
+              {colouredLabel && <LabelChip label={colouredLabel} />}
             </span>{' '}
             <span className={clsx('type-small col-start-2', mark === 'ok' ? 'text-text-2' : toneText[mark])}>
               {joinFacts([stateWord(t, cluster, isStale), ...count])}

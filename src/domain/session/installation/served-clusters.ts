@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ColouredLabel } from './cluster-label.ts';
+import { labelEntry, type ColouredLabel } from './cluster-label.ts';
 
 /** Which of the service's clusters a page is connected to. */
 export interface ClusterTag {
@@ -18,6 +18,7 @@ export const goneHeader = 'Conclave-No-Such-Cluster';
 export const listedClusterSchema = v.object({
   id: v.string(),
   label: v.string(),
+  colouredLabel: v.optional(labelEntry),
   /** The cluster's own name, and its key in addresses. `null`: the service has not reached it yet. */
   name: v.nullable(v.string()),
   key: v.nullable(v.string()),
