@@ -1,4 +1,4 @@
-import { clsx } from 'clsx';
+import type { ReactNode } from 'react';
 import type { ServerName } from '#domain/base/ids.ts';
 import { describeFinding } from '#text/findings/finding-text.ts';
 import { literal } from '#text/literal.ts';
@@ -6,13 +6,21 @@ import { Mark } from '#ui/mark.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { useNow } from '#ui/use-now.ts';
+import { PlanAnswer } from '#flows/plan/plan-answer.tsx';
+import { PlanLayout } from '#flows/plan/plan-layout.tsx';
 import { HostStep } from './host-step.tsx';
 import { StepControls } from './step-controls.tsx';
 import type { MaintenanceState } from './use-maintenance.ts';
 import { verdictOf } from './verdict.ts';
 
+interface CurrentStepProps {
+  readonly state: MaintenanceState;
+  readonly name: ServerName | null;
+  readonly choices: ReactNode;
+}
+
 /** The page's one verdict, in large letters, with what to do next. */
-export function CurrentStep({ state, name }: { readonly state: MaintenanceState; readonly name: ServerName | null }) {
+export function CurrentStep({ state, name, choices }: CurrentStepProps) {
   const { t } = useTranslation();
   const { kind, tone, sentences } = verdictOf(t, state, { server: name, now: useNow() });
   const server = literal(name ?? '');
@@ -34,49 +42,30 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
     </div>
   );
   return (
-    <section
-      data-testid="maintenance-verdict"
-      data-state={heading}
-      data-server={name}
-      className="flex flex-1 flex-col rounded-panel border border-line bg-panel"
-    >
-      <div className="flex flex-1 flex-col justify-center gap-3 p-4 @3xl:min-h-80 @3xl:p-10">
-        <h2
-          aria-live="polite"
-          className={clsx(
-            'type-verdict flex items-center gap-3 wrap-anywhere',
-            heading === 'safe' && '@3xl:text-[3.5rem] @3xl:leading-16',
-          )}
-        >
-          <Mark tone={headingTone} size={heading === 'safe' ? 40 : 24} />
-          {title}
-        </h2>
+    <section data-testid="maintenance-verdict" data-state={heading} data-server={name}>
+      <PlanLayout
+        text={null}
+        answer={<PlanAnswer isVerdict tone={headingTone} title={title} more={sentences} />}
+        choices={choices}
+      >
         {warning !== null && (
-          <Notice tone="warn" title={<span className="wrap-anywhere">{warning.title}</span>}>
+          <Notice tone="warn" title={warning.title}>
             <p>{warning.risk}</p>
             <p>{warning.avoid}</p>
           </Notice>
         )}
-        {sentences.map((sentence) => (
-          <p
-            key={sentence}
-            className={clsx('max-w-prose wrap-anywhere text-text-2', heading === 'safe' && 'type-lead')}
-          >
-            {sentence}
-          </p>
-        ))}
         {task !== null && name !== null && <HostStep task={task} server={name} mode={state.choices.mode} />}
+        {kind === 'safe' && (
+          <p className="flex flex-wrap items-center gap-2">
+            <Mark tone="busy" />
+            <span className="flex-1">{t('maintenance:stop.waiting', { server })}</span>
+            {clients !== undefined && (
+              <span className="text-text-2">{t('maintenance:stop.clients', { count: clients, server })}</span>
+            )}
+          </p>
+        )}
         <StepControls state={state} verdict={inDialog} />
-      </div>
-      {kind === 'safe' && (
-        <p className="flex flex-wrap items-center gap-2 border-t border-line px-3 py-2.5">
-          <Mark tone="busy" />
-          <span className="flex-1">{t('maintenance:stop.waiting', { server })}</span>
-          {clients !== undefined && (
-            <span className="text-text-2">{t('maintenance:stop.clients', { count: clients, server })}</span>
-          )}
-        </p>
-      )}
+      </PlanLayout>
     </section>
   );
 }

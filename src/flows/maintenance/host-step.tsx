@@ -22,7 +22,7 @@ export function HostStep({ task, server, mode }: HostStepProps) {
   // A deleted pod is back within seconds.
   const command = staysDown && host === 'kubernetes' ? null : hostCommand(host, task, server, prefix);
   return (
-    <div data-testid="host-step" className="mt-3 flex max-w-2xl flex-col gap-2 wrap-anywhere text-text-2">
+    <div data-testid="host-step" className="flex max-w-2xl flex-col gap-2 wrap-anywhere text-text-2">
       <div className="flex flex-wrap items-center justify-between gap-2">
         <p>
           {command !== null && t(host === 'kubernetes' ? 'maintenance:host.runAnywhere' : 'maintenance:host.run', name)}

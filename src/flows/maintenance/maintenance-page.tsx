@@ -65,20 +65,28 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
       ) : (
         <>
           <OtherMutes name={name} state={state} />
-          {name === null ? <RestartOrder state={state} /> : <ModeChoice name={name} state={state} />}
+          {name === null && <RestartOrder state={state} />}
           {isNoneChosen ? (
             <Notice tone="unknown" title={t('maintenance:restart.noneChosen')} announce />
           ) : (
             <div
-              className="grid gap-4 @3xl:grid-cols-[18rem_minmax(0,1fr)]"
+              className="grid gap-x-6 gap-y-4 @3xl:grid-cols-[16rem_minmax(0,1fr)]"
               data-testid="check-list"
               data-state={state.current === null ? 'ended' : hasBegun ? 'open' : 'plan'}
             >
               <div className="flex min-w-0 flex-col gap-4 @3xl:col-start-2">
-                {state.choices.mode === 'remove' && state.server !== null && (
-                  <MissingServer cluster={state.cluster} server={state.server} />
-                )}
-                <CurrentStep state={state} name={name ?? state.server?.name ?? null} />
+                <CurrentStep
+                  state={state}
+                  name={name ?? state.server?.name ?? null}
+                  choices={
+                    <>
+                      {name !== null && <ModeChoice name={name} state={state} />}
+                      {state.choices.mode === 'remove' && state.server !== null && (
+                        <MissingServer cluster={state.cluster} server={state.server} />
+                      )}
+                    </>
+                  }
+                />
                 {isSettled && <Comparison state={state} />}
                 {!isSettled && state.cluster.link === 'live' && state.server !== null && state.impact !== null && (
                   <>
@@ -139,14 +147,14 @@ function ModeChoice({ name, state }: { readonly name: ServerName; readonly state
   const group = useId();
   return (
     // The mute depends on the mode, so it cannot change once the server is prepared.
-    <fieldset className="grid min-w-0 gap-2 @xl:grid-cols-3 @xl:gap-4" disabled={state.mute !== null}>
+    <fieldset className="grid min-w-0 gap-2 @xl:grid-cols-3" disabled={state.mute !== null}>
       <legend className="sr-only">{t('maintenance:mode.label')}</legend>
       {maintenanceModes.map((mode) => (
         <label
           key={mode}
           className={clsx(
-            'flex items-start gap-2.5 rounded-panel border px-3.5 py-2.5',
-            mode === state.choices.mode ? 'border-accent bg-accent-tint' : 'border-line-strong bg-panel',
+            'flex items-start gap-2.5 rounded-panel px-3 py-2',
+            mode === state.choices.mode && 'bg-raised',
           )}
         >
           <input

@@ -12,6 +12,7 @@ import { ServerEvacuation } from '#flows/evacuation/evacuation-button.tsx';
 import { GuardedButton } from '#flows/guard/guarded-button.tsx';
 import { LeaderStepRow } from '#flows/leaders/leader-step-row.tsx';
 import { LeadersButton } from '#flows/leaders/leaders-button.tsx';
+import { PlanButtons } from '#flows/plan/plan-layout.tsx';
 import { RunNotice } from '#flows/run-notice.tsx';
 import { useLeaderPlan, type LeaderSteps } from '#flows/leaders/use-leader-plan.ts';
 import { useLeaderRun } from '#flows/leaders/use-leader-run.ts';
@@ -90,7 +91,7 @@ export function StepControls({ state, verdict }: StepControlsProps) {
         </ul>
       )}
       {(id === 'impact' || id === 'leaders') && <MissingAccess accounts={inaccessible} />}
-      <div className="flex flex-wrap items-center gap-2 empty:hidden">
+      <PlanButtons>
         {id === 'impact' &&
           button(t(stops > 0 ? 'maintenance:impact.accept' : 'maintenance:impact.start', { count }), away, prepare)}
         {id === 'leaders' &&
@@ -130,7 +131,7 @@ export function StepControls({ state, verdict }: StepControlsProps) {
             <RemoveButton server={server} offered={id === 'remove'} onSent={state.begin} />
           </>
         )}
-      </div>
+      </PlanButtons>
     </>
   );
 }

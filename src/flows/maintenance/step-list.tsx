@@ -21,9 +21,9 @@ export function StepList({ state: maintenance, name }: StepListProps) {
   return (
     <section
       aria-label={t('maintenance:steps')}
-      className="flex min-w-0 flex-col rounded-panel border border-line bg-panel @3xl:col-start-1 @3xl:row-start-1"
+      className="flex min-w-0 flex-col border-line @max-3xl:border-t @3xl:col-start-1 @3xl:border-r @3xl:row-start-1"
     >
-      <ol className="flex-1 p-5">
+      <ol className="py-3 @3xl:pr-5">
         {steps.map(({ id, state, count }, index) => (
           <li
             key={id}
@@ -46,7 +46,7 @@ export function StepList({ state: maintenance, name }: StepListProps) {
               </span>
               {index < steps.length - 1 && <span className="my-1 flex-1 border-l border-line-strong" />}
             </span>
-            <div className={clsx('min-w-0 wrap-anywhere', index < steps.length - 1 && 'pb-3 @3xl:pb-7')}>
+            <div className={clsx('min-w-0 wrap-anywhere', index < steps.length - 1 && 'pb-3 @3xl:pb-5')}>
               <p className={state === 'locked' || state === 'skipped' ? 'text-text-2' : 'type-strong'}>
                 {t(`maintenance:step.${id}`, { server })}
               </p>
@@ -67,7 +67,7 @@ function MuteNote({ name, until, kind }: { readonly name: ServerName } & NonNull
   const { t } = useTranslation();
   const Icon = kind === 'on' ? BellOff : Bell;
   return (
-    <p data-testid="maintenance-mute" data-state={kind} className="flex gap-2.5 border-t border-line px-5 py-3">
+    <p data-testid="maintenance-mute" data-state={kind} className="flex gap-2.5 border-t border-line py-3 @3xl:pr-5">
       <Icon size={14} aria-hidden className="mt-0.5 shrink-0 text-text-2" />
       <span className={clsx('min-w-0 wrap-anywhere', kind === 'on' ? 'text-text-2' : 'text-warn-ink')}>
         {t(`maintenance:mute.${kind}`, { server: literal(name), time: formatMoment(until) })}

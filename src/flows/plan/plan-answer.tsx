@@ -15,13 +15,16 @@ const icons: Readonly<Record<Tone, LucideIcon>> = {
 
 interface PlanAnswerProps extends Answer {
   readonly isRefusal?: boolean;
+  /** It heads a page, and changes as the work goes on. */
+  readonly isVerdict?: boolean;
   /** Announces it to screen readers when it appears. */
   readonly announce?: boolean;
   readonly children?: ReactNode;
 }
 
 /** The first thing in every plan. */
-export function PlanAnswer({ tone, title, more = [], isRefusal = false, announce = false, children }: PlanAnswerProps) {
+export function PlanAnswer(props: PlanAnswerProps) {
+  const { tone, title, more = [], isRefusal = false, isVerdict = false, announce = false, children } = props;
   const Icon = isRefusal ? Ban : icons[tone];
   return (
     <div
@@ -30,9 +33,19 @@ export function PlanAnswer({ tone, title, more = [], isRefusal = false, announce
       data-state={isRefusal ? 'refused' : tone}
       className={clsx('flex gap-2.5 rounded-panel px-4 py-3', toneTint[tone])}
     >
-      <Icon size={18} aria-hidden className={clsx('mt-px shrink-0', toneText[tone])} />
+      <Icon
+        size={isVerdict ? 24 : 18}
+        aria-hidden
+        className={clsx('shrink-0', isVerdict ? 'mt-1' : 'mt-px', toneText[tone])}
+      />
       <div className="flex min-w-0 flex-1 flex-col gap-1 text-text-2">
-        <p className={clsx('text-[15px]/5 font-medium', toneText[tone])}>{title}</p>
+        {isVerdict ? (
+          <h2 aria-live="polite" className={clsx('type-verdict', toneText[tone])}>
+            {title}
+          </h2>
+        ) : (
+          <p className={clsx('text-[15px]/5 font-medium', toneText[tone])}>{title}</p>
+        )}
         {more.map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}

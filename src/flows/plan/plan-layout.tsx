@@ -30,10 +30,9 @@ export interface PlanLayoutProps {
 export function PlanLayout(props: PlanLayoutProps) {
   const { text, answer, choices, subject, checks = [], confirmation, folds, main, children } = props;
   const { t } = useTranslation();
-  const hasFooter = use(FooterSlot) !== undefined;
   const { risks = [], details = [] } = text ?? {};
   return (
-    <div className="@container flex flex-col gap-4 wrap-anywhere">
+    <div className="@container flex flex-col gap-4 wrap-anywhere **:scroll-mb-16">
       {answer || (text && <PlanAnswer {...answerOf(t, text)} />)}
       {choices}
       {subject}
@@ -63,13 +62,17 @@ export function PlanLayout(props: PlanLayoutProps) {
         {folds}
       </div>
       {children}
-      {hasFooter ? (
-        <InFooter>{main}</InFooter>
-      ) : (
-        <div className="sticky bottom-0 flex flex-wrap gap-2 border-t border-line bg-canvas py-2 empty:hidden">
-          {main}
-        </div>
-      )}
+      <PlanButtons>{main}</PlanButtons>
+    </div>
+  );
+}
+
+/** They never scroll away, in a dialog or on a page. */
+export function PlanButtons({ children }: { readonly children: ReactNode }) {
+  if (use(FooterSlot) !== undefined) return <InFooter>{children}</InFooter>;
+  return (
+    <div className="sticky bottom-0 z-10 flex flex-wrap items-center gap-2 border-t border-line bg-canvas py-2 empty:hidden">
+      {children}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { ChannelNotices, FailureNotice } from './move-notices.tsx';
 import { describeCaveat, describeObstacle } from './move-text.ts';
 import { PlannedChannels, PlannedDurables } from './plan-tables.tsx';
-import { StartPanel } from './start-panel.tsx';
+import { StartPlan } from './start-plan.tsx';
 import { TargetFields } from './target-fields.tsx';
 
 interface PlanStepProps {
@@ -32,10 +32,19 @@ export function PlanStep({ cluster, choices, onChoose, isConnected, plan, busyWi
   const isBadPrefix = failure !== null && 'kind' in failure && failure.kind === 'badPrefix';
   const onSkip = (skipped: readonly string[]) => onChoose({ ...choices, skipped });
   return (
-    <>
-      <TargetFields cluster={cluster} choices={choices} onChoose={onChoose} isBadPrefix={isBadPrefix} />
-      {isConnected && answer === null && <Skeleton label={t('streaming-move:loading')} />}
-      {failure !== null && !isBadPrefix && <FailureNotice title={t('streaming-move:plan.refused')} failure={failure} />}
+    <StartPlan
+      plan={answer?.ok === true ? answer.value : null}
+      noPlan={
+        failure === null
+          ? isConnected && <Skeleton label={t('streaming-move:loading')} />
+          : !isBadPrefix && <FailureNotice title={t('streaming-move:plan.refused')} failure={failure} />
+      }
+      isCurrent={isCurrent}
+      busyWith={busyWith}
+      choices={<TargetFields cluster={cluster} choices={choices} onChoose={onChoose} isBadPrefix={isBadPrefix} />}
+      onStart={() => onChoose(choices)}
+      onReport={onReport}
+    >
       {answer?.ok === true && (
         <>
           <Obstacles plan={answer.value} skipped={choices.skipped} onSkip={onSkip} />
@@ -50,16 +59,9 @@ export function PlanStep({ cluster, choices, onChoose, isConnected, plan, busyWi
               ))}
             </ul>
           </Panel>
-          <StartPanel
-            plan={answer.value}
-            isCurrent={isCurrent}
-            busyWith={busyWith}
-            onStart={() => onChoose(choices)}
-            onReport={onReport}
-          />
         </>
       )}
-    </>
+    </StartPlan>
   );
 }
 

@@ -53,7 +53,8 @@ async function press(name: string) {
 describe('the plan', () => {
   it('counts what starting does, and starts with the only account that has a connection', async () => {
     const { fake } = await openMove();
-    expect(await textOf('move-consequence')).toMatch(/^2 streams are created in account APP\. .* hold 200 messages/);
+    expect(await textOf('plan-answer')).toMatch(/^Copies 200 messages/);
+    expect(await textOf('plan-questions')).toContain('2 streams are created in account APP.');
     expect(await textOf('move-caveat')).toContain('2 channels have a maximum age');
     await press('Copy 2 channels');
     expect(fake.requests).toEqual([{ kind: 'copy', choices }]);
@@ -72,8 +73,7 @@ describe('the plan', () => {
     const blocked = names.map((name) => planned(name, { obstacle: { kind: 'streamExists' } }));
     const { fake } = await openMove({ channels: [planned('orders'), ...blocked] });
     expect(await textOf('move-obstacle')).toMatch(/c5 and 994 more.*Choose a prefix/);
-    await userEvent.click(screen.getByTestId('move-start'));
-    expect(fake.requests).toEqual([]);
+    expect(screen.queryByTestId('move-start')).toBeNull();
     await press('Leave out these 1,000 channels');
     await press('Copy 1 channel');
     expect(fake.requests).toEqual([{ kind: 'copy', choices: { ...choices, skipped: names } }]);
@@ -107,8 +107,8 @@ describe('the plan', () => {
 
   it('waits for the move of another system', async () => {
     await openMove({ run: running({ choices: { ...choices, system: 'other' } }) });
-    const start = await screen.findByTestId('move-start');
-    await waitFor(() => expect(start.title).toContain('other is being moved'));
+    expect(await textOf('plan-answer')).toContain('other is being moved');
+    expect(screen.queryByTestId('move-start')).toBeNull();
     expect(screen.queryByTestId('move-copy')).toBeNull();
   });
 });

@@ -3,7 +3,6 @@ import { accountId, domainName } from '#domain/base/ids.ts';
 import { maxStreamReplicas } from '#domain/cluster/raft/quorum.ts';
 import type { MoveChoices } from '#domain/streaming/move/move.ts';
 import { Select, TextField } from '#ui/field.tsx';
-import { Panel } from '#ui/panel.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { AccountChoice } from '#flows/wizard/stream/account-choice.tsx';
 
@@ -23,34 +22,31 @@ const replicaOptions = Array.from({ length: maxStreamReplicas }, (_, less) => ({
 export function TargetFields({ cluster, choices, onChoose, isBadPrefix }: TargetFieldsProps) {
   const { t } = useTranslation();
   return (
-    <Panel title={t('streaming-move:target.title')}>
-      <div className="flex max-w-[60rem] flex-col gap-4">
-        <p className="text-text-2">{t('streaming-move:target.lead')}</p>
-        <AccountChoice
-          cluster={cluster}
-          account={choices.account}
-          domain={choices.domain}
-          onChoose={({ account, domain }) =>
-            onChoose({ ...choices, account: accountId(account), domain: domainName(domain) })
-          }
+    <div className="grid items-start gap-4 *:contents @xl:grid-cols-2 @3xl:grid-cols-3">
+      <AccountChoice
+        cluster={cluster}
+        account={choices.account}
+        domain={choices.domain}
+        onChoose={({ account, domain }) =>
+          onChoose({ ...choices, account: accountId(account), domain: domainName(domain) })
+        }
+      />
+      <div>
+        <Select
+          label={t('streaming-move:target.replicas')}
+          value={String(choices.replicas)}
+          options={replicaOptions}
+          onValue={(value) => onChoose({ ...choices, replicas: Number(value) })}
         />
-        <div className="grid gap-4 @xl:grid-cols-2">
-          <Select
-            label={t('streaming-move:target.replicas')}
-            value={String(choices.replicas)}
-            options={replicaOptions}
-            onValue={(value) => onChoose({ ...choices, replicas: Number(value) })}
-          />
-          <TextField
-            label={t('streaming-move:target.prefix')}
-            mono
-            value={choices.prefix}
-            hint={t('streaming-move:target.prefixHint')}
-            error={isBadPrefix ? t('streaming-move:refused.badPrefix') : undefined}
-            onChange={({ target }) => onChoose({ ...choices, prefix: target.value })}
-          />
-        </div>
+        <TextField
+          label={t('streaming-move:target.prefix')}
+          mono
+          value={choices.prefix}
+          hint={t('streaming-move:target.prefixHint')}
+          error={isBadPrefix ? t('streaming-move:refused.badPrefix') : undefined}
+          onChange={({ target }) => onChoose({ ...choices, prefix: target.value })}
+        />
       </div>
-    </Panel>
+    </div>
   );
 }

@@ -40,8 +40,7 @@ export default {
   owner: { client: '客户端 {{name}}', queue: '队列组 {{name}}' },
   limit: { messages_other: '{{count}} 条消息', none: '无' },
   target: {
-    title: '迁移目标',
-    lead: '每个通道会成为序列号相同的流，每个持久订阅会成为位置相同的消费者。请选择应用今后使用的账户。',
+    lead: '每个通道会成为序列号相同的流，每个持久订阅会成为位置相同的消费者。',
     replicas: '副本数',
     prefix: '流名称前缀',
     prefixHint: '可选。前缀为 STAN_ 时，通道 orders.eu 会成为流 STAN_orders_eu。',
@@ -72,11 +71,10 @@ export default {
     notCopying: '复制未在运行。请先继续复制，然后重试。',
   },
   start: {
-    title: '开始',
     madeAt: '计划制定于 {{age}}前',
     creates_other: '将在账户 {{account}} 中创建 {{count}} 个流。',
     begun_other: '账户 {{account}} 中的 {{count}} 个流将从中断处继续。',
-    amount_other: '所选通道共有 {{count}} 条消息（{{bytes}}）。',
+    amount_other: '复制 {{count}} 条消息（{{bytes}}）',
     harmless: '切换之前，应用会继续在 NATS Streaming 上运行。',
     copy_other: '复制 {{count}} 个通道',
     continue_other: '继续复制 {{count}} 个通道',
