@@ -152,8 +152,8 @@ test(
     await page.reload();
     await expect.poll(width, settled).toBe(264);
     await header.getByTestId('resize-column').dblclick();
-    // The filter leaves a shorter name than the longest.
-    await expect.poll(width).toBeGreaterThan(400);
+    await page.getByPlaceholder('Filter streams').clear();
+    await expect.poll(width).toBe(before);
   },
 );
 

@@ -4,6 +4,7 @@ import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
+import { err, ok } from '#lib/result.ts';
 import { EngineClient } from '#state/engine/engine-client.ts';
 import { EngineProvider } from '#state/engine/engine-context.tsx';
 import { loadEnglishMessages } from '#testing/messages.ts';
@@ -90,4 +91,24 @@ it.for([
   expect((asked as [{ args: { write: { value: Uint8Array } } }]).map(({ args }) => [...args.write.value])).toEqual([
     written,
   ]);
+});
+
+it('another client’s value of one key is forgotten when another key is typed', async () => {
+  show(null, '');
+  const writes: unknown[] = [];
+  const theirs = { seq: 7, time: 0, subject: 'a', headers: [], body: new TextEncoder().encode('other') };
+  vi.spyOn(engine, 'request').mockImplementation((_, query?: unknown) => {
+    const { name, args } = query as { name: string; args: unknown };
+    if (name === 'keyWrite') writes.push(args);
+    return Promise.resolve(ok(name === 'message' ? ok(theirs) : err({ kind: 'refused', code: 10071 }))) as never;
+  });
+  const typeKey = (value: string) => fireEvent.change(screen.getByLabelText('Key'), { target: { value } });
+  typeKey('a');
+  await write();
+  await userEvent.click(await shown(/^Edit theirs$/));
+  await shown(/^Theirs, revision 7$/);
+  typeKey('b');
+  expect(screen.queryByText(/^Theirs/)).toBeNull();
+  await write();
+  expect(writes).toMatchObject(['a', 'b'].map((key) => ({ key, write: { revision: 0 } })));
 });

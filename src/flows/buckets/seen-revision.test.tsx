@@ -34,7 +34,7 @@ afterEach(() => {
 });
 
 /** Shows something at revision 1. `overtake` shows it at revision 2. */
-async function show(at: (revision: number) => ReactNode) {
+async function show(at: (revision: number) => ReactNode, older: readonly object[] = []) {
   const revision = createStore(() => 1);
   const writes: unknown[] = [];
   const engine = new EngineClient(() => ({ post: () => undefined, close: () => undefined }), 'b');
@@ -50,7 +50,8 @@ async function show(at: (revision: number) => ReactNode) {
       size: 0,
       value: new Uint8Array(),
     };
-    if (name === 'keyHistory') return Promise.resolve(ok(ok([entry]))) as never;
+    if (name === 'keyHistory')
+      return Promise.resolve(ok(ok([entry, ...older.map((one) => ({ ...entry, ...one }))]))) as never;
     writes.push(args);
     return Promise.resolve(ok({ ok: false, error: { kind: 'aborted' } })) as never;
   });
@@ -86,6 +87,15 @@ it.each(['Delete', 'Purge'])('%s… holds the revision of the key that was shown
   if (verb === 'Purge') type('Confirmation');
   await press(`${verb} key`);
   expect(writes).toMatchObject([{ write: { revision: 1 } }]);
+});
+
+it('a key that has revisions under another bucket’s name can be deleted, but not purged', async () => {
+  await show(
+    () => <KeyPanel stream={stream} name="a" revision={null} isConnected onClose={() => undefined} />,
+    [{ revision: 0, storedAs: 'conf' }],
+  );
+  const refusal = async (text: string) => (await screen.findByText(text, {}, { timeout: 30_000 })).title;
+  expect([await refusal('Delete…'), await refusal('Purge…')]).toEqual(['', expect.stringContaining('conf')]);
 });
 
 it('Delete… holds the revision of the object that was shown', async () => {
