@@ -96,11 +96,16 @@ export function discardsByUpdate({ moves, changes }: EffectOf<'streamChanges'>):
   );
 }
 
+export function leavesOne({ changes }: EffectOf<'streamChanges'>): boolean {
+  return changes.some(
+    ({ field, before, after }) => field === 'num_replicas' && Number(before ?? 1) > 1 && Number(after ?? 1) <= 1,
+  );
+}
+
 function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>, dependents: Dependents): PlanText {
   const text = describeNewSettings(t, effect, dependents);
   if (!discardsByUpdate(effect)) return text;
-  const leavesOne = effect.changes.some(({ field, after }) => field === 'num_replicas' && Number(after ?? 1) === 1);
-  return { ...(leavesOne && { loss: singleReplicaLoss(t) }), removed: [t('effects:leftReplicas')], ...text };
+  return { ...(leavesOne(effect) && { loss: singleReplicaLoss(t) }), removed: [t('effects:leftReplicas')], ...text };
 }
 
 export function singleReplicaLoss(t: Translate): Answer {

@@ -1,5 +1,6 @@
 import type { Command } from '#domain/actions/commands/command.ts';
 import { literal } from '#text/literal.ts';
+import type { ManualSection } from '#text/manual.ts';
 import { Button } from '#ui/button.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { commandMessageKey } from '#widgets/command-text.ts';
@@ -19,6 +20,7 @@ export interface CommandDialogProps {
   /** Of the dialog and of its button, where those of the command's kind would not say what it is for. */
   readonly title?: string;
   readonly label?: string | undefined;
+  readonly manual?: ManualSection;
   /** Servers to choose from if the command applies to one replica. */
   readonly targets: readonly TargetOption[];
   /** `wasSent`: the user went past the plan. */
@@ -29,7 +31,7 @@ export interface CommandDialogProps {
  * Shows the plan, the confirmation and the outcome. The dialog stays open until the user closes it, so that the outcome
  * can be read.
  */
-export function CommandDialog({ initial, name, title, label, targets, onClose }: CommandDialogProps) {
+export function CommandDialog({ initial, name, title, label, manual, targets, onClose }: CommandDialogProps) {
   const { t } = useTranslation();
   const run = useCommandRun(initial);
   const { command, plan, phase, choose, send } = run;
@@ -39,7 +41,7 @@ export function CommandDialog({ initial, name, title, label, targets, onClose }:
   const hasBackupFailed = outcome?.kind === 'aborted' && outcome.reason === 'backupFailed';
   return (
     <PlanDrawer
-      manual={commandSection(command)}
+      manual={manual ?? commandSection(command)}
       target={targetOf(command)}
       title={title ?? t(`actions:title.${commandMessageKey(command)}`, { name: literal(name) })}
       onClose={close}

@@ -8,6 +8,7 @@ import type { Tone } from '#ui/tone.ts';
 import type { Translate } from '#ui/translate.ts';
 import { describeOutcome, targetText } from '#widgets/command-text.ts';
 import { describeServiceRefusal } from '#widgets/service-refusal.ts';
+import { leavesOne } from './asset-effect-text.ts';
 
 /** What the confirm button names: the command's subject, or the part of it that changes. `null`: no leader is known. */
 export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'basis'>): string | null {
@@ -41,7 +42,7 @@ export function confirmationPrompt(t: Translate, { effect }: Plan, wanted: strin
 /** Whether it does something that cannot be undone, apart from removing messages. */
 function isFinal(effect: Effect): boolean {
   if (effect.kind === 'consumerGoes') return effect.ackPending !== 0;
-  return effect.kind === 'messagesGo' || (effect.kind === 'streamChanges' && effect.seals);
+  return effect.kind === 'messagesGo' || (effect.kind === 'streamChanges' && (effect.seals || leavesOne(effect)));
 }
 
 /** Describes an outcome: the notice's tone, its text, and the state that tests and tools read. */

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { BulkAction } from '#domain/actions/bulk/bulk.ts';
 import type { Command, Effect, Plan } from '#domain/actions/commands/command.ts';
 import {
   accountId,
@@ -11,9 +12,12 @@ import {
 } from '#domain/base/ids.ts';
 import { localMs, serverMs } from '#domain/base/time.ts';
 import { englishTranslator } from '#testing/messages.ts';
+import { expectFewWords } from '#testing/plan-words.ts';
+import { describeBulk } from './bulk/bulk-text.ts';
+import { confirmationText } from './command-text.ts';
 import { describeEffect } from './effect-text.ts';
 import type { Dependents } from './plan/dependents.ts';
-import { answerOf, planQuestions } from './plan/plan-text.ts';
+import { answerOf } from './plan/plan-text.ts';
 
 const t = await englishTranslator();
 const domain = domainName('');
@@ -33,8 +37,12 @@ function textOf(
   more: Partial<Plan> = {},
   dependents: Dependents = { copies: [], consumers: [] },
 ) {
+  return describeEffect(t, { ...planOf(command, effect), ...more }, String, dependents);
+}
+
+function planOf(command: Command, effect: Effect): Plan {
   const basis = { leader: serverName('n1'), members: [] };
-  const plan: Plan = {
+  return {
     command,
     effect,
     basis,
@@ -43,7 +51,6 @@ function textOf(
     cli: '',
     madeAt: localMs(0),
   };
-  return describeEffect(t, { ...plan, ...more }, String, dependents);
 }
 
 it.each([
@@ -164,15 +171,75 @@ const plans: readonly (readonly [Command, Effect])[] = [
     { kind: 'serverReload', server: move.from },
     { kind: 'configReloads', server: move.from, digest: null },
   ],
+  [
+    { kind: 'streamCancelMove', stream },
+    { kind: 'changeEnds', status: 'migrating' },
+  ],
+  [rescue, { kind: 'serverEmpties', server: move.from, streams: 40 }],
+  [
+    rescue,
+    {
+      kind: 'serverGoes',
+      target: { kind: 'server', name: move.from },
+      lost: [],
+      rebuilt: 40,
+      short: 1,
+      unknownAccounts: [],
+      before: group,
+      after: group,
+    },
+  ],
+  ...(['clientNudge', 'clientClose'] as const).flatMap((kind) =>
+    ['Client', 'Leafnode'].map(
+      (clientKind) =>
+        [
+          { kind } as Command,
+          {
+            kind: 'clientGoes',
+            server: move.from,
+            client: { cid: 1, kind: clientKind, name: 'a', user: 'b', account: 'APP' },
+          } as Effect,
+        ] as const,
+    ),
+  ),
+  [rescue, { kind: 'streamComes', replicas: 3, candidates: servers, problems: [] }],
+  [
+    { kind: 'messageDelete', stream, sequence: 1, erase: true } as Command,
+    { kind: 'messageGoes', message: { subject: 'a.b', time: '2001-09-09T00:00:00Z', bytes: 1 } } as Effect,
+  ],
+  [rescue, { kind: 'consumerComes', problems: [] }],
+  [rescue, { kind: 'consumerChanges', changes: [subjects], problems: [] }],
+  [
+    rescue,
+    {
+      kind: 'consumerResets',
+      to: 1,
+      before: { delivered: { streamSeq: 9 }, ackFloor: { streamSeq: 8 }, ackPending: 1 },
+    } as Effect,
+  ],
+  [unpin, { kind: 'consumerUnpins', client: 'a', since: serverMs(1e12) }],
 ];
 
+it.each<BulkAction>([
+  { kind: 'streamStepDown' },
+  { kind: 'streamScale', replicas: 1 },
+  { kind: 'streamPeerRemove', server: move.from },
+  { kind: 'streamMove', server: move.from },
+  { kind: 'streamPurge' },
+  { kind: 'streamDelete' },
+])('the three questions take at most 60 words for many streams: $kind', (action) => {
+  expectFewWords(
+    describeBulk(
+      t,
+      action,
+      plans.map(([command, effect]) => planOf(command, effect)),
+      many,
+    ),
+  );
+});
+
 it.each(plans)('the three questions take at most 60 words: $kind', (command, effect) => {
-  const text = textOf(command, effect, { backsUp: true }, crowd);
-  const words = planQuestions
-    .flatMap((question) => text[question] ?? [])
-    .join(' ')
-    .split(' ');
-  expect(words.length).toBeLessThanOrEqual(60);
+  expectFewWords(textOf(command, effect, { backsUp: true }, crowd));
 });
 
 it.each(plans)('a plan that removes messages never begins with anything milder: $kind', (command, effect) => {
@@ -195,4 +262,6 @@ it.each([
   const effect: Effect = { kind: 'streamChanges', changes, problems: [], seals: false, moves: true };
   const text = textOf({ kind: 'streamUpdate', stream, config: '{}' }, effect);
   expect([answerOf(t, text).title, text.removed?.length]).toEqual([title, removals]);
+  const typed = confirmationText(planOf({ kind: 'streamUpdate', stream, config: '{}' }, effect));
+  expect(typed).toBe(after === '1' ? 'S' : null);
 });

@@ -35,6 +35,7 @@ export const manualSections = {
   replace: 'use/replace',
   newServer: 'use/replace#a-new-server',
   moves: 'use/moving-replicas',
+  temporarySettings: 'use/moving-replicas#temporary-settings',
   sites: 'use/sites',
   failover: 'use/failover',
   walls: 'use/wall',

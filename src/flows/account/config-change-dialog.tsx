@@ -4,6 +4,7 @@ import type { StreamConfig } from '#domain/config/stream/fields.ts';
 import { withRealSettings } from '#domain/config/stream/temporary.ts';
 import { useAccountQueryWithLast } from '#state/account/use-account-query.ts';
 import { literal } from '#text/literal.ts';
+import type { ManualSection } from '#text/manual.ts';
 import { Button } from '#ui/button.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
@@ -20,6 +21,7 @@ interface StreamDialogProps {
 interface ConfigChangeDialogProps extends StreamDialogProps {
   readonly title: string;
   readonly label?: string;
+  readonly manual: ManualSection;
   readonly change: (config: StreamConfig) => StreamConfig;
 }
 
@@ -34,6 +36,7 @@ export function SealDialog(props: StreamDialogProps) {
       {...props}
       title={t('effects:seal.title', { name: literal(name) })}
       label={t('effects:seal.confirm', { name: nameInWidth(name, 24) })}
+      manual="removals"
       change={(config) => ({ ...config, sealed: true })}
     />
   );
@@ -46,13 +49,14 @@ export function SetBackDialog(props: StreamDialogProps) {
     <ConfigChangeDialog
       {...props}
       title={t('actions:title.streamUpdate', { name: literal(streamPlace(props.stream).name) })}
+      manual="temporarySettings"
       change={withRealSettings}
     />
   );
 }
 
 /** An update sends the whole configuration, so the leader's current one is refetched until the command is sent. */
-function ConfigChangeDialog({ stream, title, label, change, onClose }: ConfigChangeDialogProps) {
+function ConfigChangeDialog({ stream, title, label, manual, change, onClose }: ConfigChangeDialogProps) {
   const { t } = useTranslation();
   const { answer, told: lastResult } = useAccountQueryWithLast(
     'streamConfig',
@@ -62,11 +66,11 @@ function ConfigChangeDialog({ stream, title, label, change, onClose }: ConfigCha
   const { name, account } = streamPlace(stream);
   if (lastResult !== null) {
     const initial = streamUpdateOf(stream, lastResult.value, change);
-    return <CommandDialog initial={initial} name={name} title={title} label={label} targets={[]} onClose={onClose} />;
+    return <CommandDialog initial={initial} name={name} {...{ title, label, manual }} targets={[]} onClose={onClose} />;
   }
   return (
     <PlanDrawer
-      manual="settings"
+      manual={manual}
       target={{ stream }}
       title={title}
       onClose={onClose}

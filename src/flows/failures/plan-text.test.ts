@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import type { ResendPlan } from '#domain/failures/resend.ts';
 import { englishTranslator } from '#text/english.ts';
+import { expectFewWords } from '#testing/plan-words.ts';
 import { describeResendPlan } from './plan-text.ts';
 
 const streamOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
@@ -20,9 +21,11 @@ const published = {
 };
 const none = { direct: [], skipped: {}, removable: 0, inDoubt: 0, mayRepeat: 0, dueRemovals: 0, needsConnection: [] };
 
-function warningsOf(plan: Partial<ResendPlan>) {
+const warningsOf = (plan: Partial<ResendPlan>) => textOf(plan).risks;
+
+function textOf(plan: Partial<ResendPlan>) {
   const whole = { ...none, basis: '', messages: 10, publishing: [published], ...plan };
-  return describeResendPlan(englishTranslator(), whole, { isDirect: false, removesOriginals: true, rate: null }).risks;
+  return describeResendPlan(englishTranslator(), whole, { isDirect: false, removesOriginals: true, rate: null });
 }
 
 it('warns of nothing if only the failed consumer gets the messages', () => {
@@ -45,4 +48,12 @@ it('names each consumer that gets a duplicate, however many there are', () => {
     publishing: [{ ...published, receivers: names.map((name) => receiver(name, 10)) }],
   }).join();
   expect(names.filter((name) => !warnings.includes(name))).toEqual([]);
+});
+
+it('says that subscribers get what is published, and stays short with many consumers', () => {
+  const receivers = Array.from({ length: 8 }, (_, at) => receiver(`reader-${at}`, 0));
+  const text = textOf({ publishing: [{ ...published, receivers }], removable: 10 });
+  expectFewWords(text);
+  expect([text.clients.at(-1), text.details.length]).toEqual(['Subscribers of their subjects get them too.', 5]);
+  expect(textOf({ publishing: [] }).clients).toEqual([]);
 });

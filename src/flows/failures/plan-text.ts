@@ -17,6 +17,8 @@ interface Sentence {
 
 /** The others are counted. */
 const maxNamedReceivers = 8;
+/** Further consumers that get the messages for the first time are folded. */
+const maxUnfolded = 3;
 
 const streamText = (stream: StreamKey) => named(streamPlace(stream).name);
 const consumerText = (consumer: ConsumerKey) => named(consumerPlace(consumer).name);
@@ -27,7 +29,7 @@ export function describeResendPlan(
   t: Translate,
   plan: ResendPlan,
   choices: ResendChoices,
-): Required<Pick<PlanText, 'changes' | 'removed' | 'clients' | 'risks'>> {
+): Required<Pick<PlanText, 'changes' | 'removed' | 'clients' | 'risks' | 'details'>> {
   const { publishing, direct, skipped, removable, inDoubt, mayRepeat, dueRemovals } = plan;
   const removals = removable + dueRemovals;
   const ifAny = (count: number, sentence: Sentence) => (count > 0 ? [sentence] : []);
@@ -60,7 +62,11 @@ export function describeResendPlan(
   return {
     changes: textsOn('changes'),
     removed: textsOn('removed'),
-    clients: textsOn('clients'),
+    clients: [
+      ...textsOn('clients').slice(0, maxUnfolded),
+      ...(publishing.length > 0 ? [t('failures:plan.subscribers')] : []),
+    ],
+    details: textsOn('clients').slice(maxUnfolded),
     risks: notes.map((texts) => texts.join('\n')),
   };
 }

@@ -76,7 +76,9 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
       refused: isBusy || settled !== typed ? t('failures:planning') : undefined,
       question: () => ({
         action: isReplay ? 'messagesReplay' : 'failuresResend',
-        summary: joinSentences(text ? [...text.changes, ...text.clients, ...text.removed, ...text.risks] : []),
+        summary: joinSentences(
+          text ? [...text.changes, ...text.clients, ...text.details, ...text.removed, ...text.risks] : [],
+        ),
       }),
       onConfirm: () => void confirm(),
     };

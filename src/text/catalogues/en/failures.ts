@@ -168,6 +168,7 @@ export default {
     duplicates_other: 'The consumer {{consumer}} gets {{count}} messages a second time.',
     someDuplicates: 'The consumer {{consumer}} gets {{messages}} messages, {{duplicates}} of them a second time.',
     others: 'These consumers get messages too, which may be duplicates for them: {{consumers}}.',
+    subscribers: 'Subscribers of their subjects get them too.',
     noReceiver: 'No consumer of {{stream}} would get them.',
     copiedTo: 'Mirrors and sources get them too, if their filters match: {{streams}}.',
     republished: 'The stream {{stream}} republishes what it stores, so the subscribers of that get them too.',

@@ -150,6 +150,7 @@ export default {
     duplicates_other: '消费者 {{consumer}} 将重复收到 {{count}} 条消息。',
     someDuplicates: '消费者 {{consumer}} 将收到 {{messages}} 条消息，其中 {{duplicates}} 条是重复的。',
     others: '以下消费者也会收到消息，对它们可能是重复的：{{consumers}}。',
+    subscribers: '这些主题的订阅者也会收到它们。',
     noReceiver: '{{stream}} 的消费者都不会收到这些消息。',
     copiedTo: '过滤条件匹配时，以下镜像和源也会收到：{{streams}}。',
     republished: '流 {{stream}} 会重新发布所存储的消息，相应的订阅者也会收到。',
