@@ -30,7 +30,7 @@ export function DifferenceView({ titles, before, after, isStructure }: Differenc
     () => aroundChanges(lineDifference(before, after, isStructure ? withoutComma : undefined)),
     [before, after, isStructure],
   );
-  if (rows.every((row) => typeof row === 'number')) return <p className="p-2 text-text-2">{t('messages:body.same')}</p>;
+  if (rows.every((row) => 'rows' in row)) return <p className="p-2 text-text-2">{t('messages:body.same')}</p>;
   return (
     <div
       role="group"
@@ -51,9 +51,11 @@ export function DifferenceView({ titles, before, after, isStructure }: Differenc
         <tbody>
           {rows.map((row, at) => (
             <tr key={at}>
-              {typeof row === 'number' ? (
+              {'rows' in row ? (
                 <td colSpan={2} className="type-small py-1 text-center text-text-3">
-                  {t('messages:body.moreLines', { count: row })}
+                  {t(row.changed > 0 ? 'messages:body.moreChanges' : 'messages:body.moreLines', {
+                    count: row.changed || row.rows,
+                  })}
                 </td>
               ) : (
                 <>
@@ -69,16 +71,29 @@ export function DifferenceView({ titles, before, after, isStructure }: Differenc
   );
 }
 
-/** A number stands for so many rows that are left out. */
-function aroundChanges(rows: readonly DifferenceRow[]): readonly (DifferenceRow | number)[] {
-  const shown: (DifferenceRow | number)[] = [];
+/** Rows that are left out, and how many of them differ. */
+interface Gap {
+  rows: number;
+  changed: number;
+}
+
+/** With many changes, they take the place of the lines around them. */
+function aroundChanges(rows: readonly DifferenceRow[]): readonly (DifferenceRow | Gap)[] {
+  const changes = rows.filter(({ isSame }) => !isSame).length;
+  const isNear = (at: number, by: number) =>
+    rows.slice(Math.max(at - by, 0), at + by + 1).some(({ isSame }) => !isSame);
+  const fits = changes <= maxRows && rows.filter((_, at) => isNear(at, contextLines)).length <= maxRows;
+  const shown: (DifferenceRow | Gap)[] = [];
+  let count = 0;
   for (const [at, row] of rows.entries()) {
-    const isNear = () =>
-      rows.slice(Math.max(at - contextLines, 0), at + contextLines + 1).some(({ isSame }) => !isSame);
     const last = shown.at(-1);
-    if (shown.length < maxRows && isNear()) shown.push(row);
-    else if (typeof last === 'number') shown[shown.length - 1] = last + 1;
-    else shown.push(1);
+    if (count < maxRows && isNear(at, fits ? contextLines : 0)) {
+      shown.push(row);
+      count += 1;
+    } else if (last !== undefined && 'rows' in last) {
+      last.rows += 1;
+      last.changed += Number(!row.isSame);
+    } else shown.push({ rows: 1, changed: Number(!row.isSame) });
   }
   return shown;
 }
@@ -103,12 +118,20 @@ function Side({ side, row }: { readonly side: keyof typeof sides; readonly row: 
         <span className="w-5 shrink-0 text-center text-text-2 select-none">{!row.isSame && sign}</span>
         <bdi className="min-w-0 whitespace-pre-wrap wrap-anywhere">
           {shownText(start.length > maxLength.before ? `…${start.slice(-maxLength.before)}` : start)}
-          {changed !== '' && <Change className={clsx('rounded-xs no-underline', words)}>{cut(changed)}</Change>}
+          {changed !== '' && (
+            <Change className={clsx('rounded-xs no-underline', words)}>{shownText(bothEnds(changed))}</Change>
+          )}
           {cut(end)}
         </bdi>
       </div>
     </td>
   );
+}
+
+/** A change differs at both of its ends. */
+function bothEnds(change: string): string {
+  const half = maxLength.after / 2;
+  return change.length > maxLength.after ? `${change.slice(0, half)}…${change.slice(-half)}` : change;
 }
 
 /** Splits a line into the words before its change, the change, and the rest. */

@@ -189,6 +189,8 @@ export default {
     invalid: 'The data does not have this format, or is too large to parse here.',
     difference: 'Difference',
     same: 'No difference in this format.',
+    moreChanges_one: '{{count}} more change',
+    moreChanges_other: '{{count}} more changes',
     moreLines_one: '{{count}} more line',
     moreLines_other: '{{count}} more lines',
     notUtf8: 'The data is not valid UTF-8 text.',

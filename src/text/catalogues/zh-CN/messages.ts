@@ -167,6 +167,7 @@ export default {
     invalid: '数据不是此格式，或过大而无法在此解析。',
     difference: '差异',
     same: '在此格式下没有差异。',
+    moreChanges_other: '另有 {{count}} 处更改',
     moreLines_other: '另有 {{count}} 行',
     notUtf8: '数据不是有效的 UTF-8 文本。',
     tooLong: '数据过长，无法以文本显示。请下载，或切换到十六进制。',
