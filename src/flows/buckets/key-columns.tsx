@@ -144,14 +144,11 @@ function ValueText({ preview }: { readonly preview: Preview }) {
         : inks.number;
   return (
     <bdi className="type-mono text-text-2">
-      {preview.text
-        .replace(/\s+/g, ' ')
-        .split(jsonToken)
-        .map((part, at) => (
-          <span key={at} className={at % 2 === 0 ? undefined : inkOf(part)}>
-            {literalContent(part)}
-          </span>
-        ))}
+      {preview.text.split(jsonToken).map((part, at) => (
+        <span key={at} className={at % 2 === 0 ? undefined : inkOf(part)}>
+          {literalContent(at % 2 === 0 ? part.replace(/\s+/g, ' ') : part)}
+        </span>
+      ))}
       {preview.cut && '…'}
     </bdi>
   );

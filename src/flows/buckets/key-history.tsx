@@ -81,7 +81,10 @@ function describeChange(t: Translate, entry: KeyEntry, before: KeyEntry | undefi
   const [earlier, later] = [before && linesOf(before), linesOf(entry)];
   if (!earlier || later === null) return formatBytes(entry.size);
   const count = lineDifference(earlier, later).filter(({ isSame }) => !isSame).length;
-  return t('buckets:keys.linesChanged', { count });
+  // The lines of JSON leave its layout out.
+  return count === 0 && entry.size !== before?.size
+    ? formatBytes(entry.size)
+    : t('buckets:keys.linesChanged', { count });
 }
 
 function linesOf({ value, isOmitted }: KeyEntry): readonly string[] | null {

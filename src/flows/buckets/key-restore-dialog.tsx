@@ -24,7 +24,8 @@ export function KeyRestoreDialog({ restored, current, onClose, ...place }: KeyRe
   const question = useQuestion({ bucket: stream });
   const { write, isBusy, problem, conflict } = useKeyWrite(stream, onClose);
   const replaced = conflict === null ? current : conflict.theirs;
-  const { ttl } = replaced ?? restored;
+  // A lease must not become permanent.
+  const ttl = replaced?.ttl ?? restored.ttl;
   const revision = formatCount(restored.revision);
   const titles = [t('buckets:keys.current'), t('buckets:keys.numbered', { revision })] as const;
   return (

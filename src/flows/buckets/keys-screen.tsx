@@ -8,6 +8,7 @@ import { unescaped } from '#lib/typed-text.ts';
 import { useOwnConnection } from '#state/account/use-access.ts';
 import { useKeys } from '#state/buckets/use-keys.ts';
 import { failureOf } from '#state/actions/follow-job.ts';
+import { useStream } from '#state/cluster/use-streams.ts';
 import { useMay } from '#state/sign-in/use-person.ts';
 import { useKeptState } from '#state/stored/kept-input.ts';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
@@ -57,7 +58,8 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const keys = useKeys(stream, at.watch, own === 'live', useIncarnation(stream));
   const limits = useBucketLimits(stream);
   const rows = useHeldKeys(keys.rows, limits);
-  useRecount(stream, at.watch === '>' && keys.complete && !keys.cut && own === 'live' ? rows : null, keys.again);
+  const isWhole = at.watch === '>' && keys.complete && !keys.cut && own === 'live';
+  useRecount(useStream(stream)?.state, isWhole ? rows : null, keys.again);
   const { maxAge, hasKeyTtls, clockShift } = limits;
   const columns = useMemo(
     () => keyColumns(t, stream, { maxAge, hasKeyTtls, clockShift, firstSeq: 0 }),

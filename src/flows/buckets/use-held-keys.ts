@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { compare } from '#domain/base/count.ts';
+import { compare, type Count } from '#domain/base/count.ts';
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { KeyRow } from '#domain/buckets/buckets.ts';
@@ -41,24 +41,34 @@ export function useHeldKeys<Row extends KeyRow>(rows: readonly Row[], limits: Bu
 const doubtFor = 10_000;
 
 /**
- * Calls `reread` if a whole bucket's list keeps another number of keys than its stream reports, once for each such
- * state. No watch is told when a subject is purged, or when a value expires and an earlier one counts again.
+ * Calls `reread` if a whole bucket's list keeps another number of keys than its stream reports, ever more rarely while
+ * that lasts. No watch is told when a subject is purged, or when a value expires and an earlier one counts again.
  */
-export function useRecount(stream: StreamKey, all: readonly KeyRow[] | null, reread: () => void): void {
-  const { subjects, lastSeq = 0 } = useStream(stream)?.state ?? {};
+export function useRecount(
+  state: { readonly subjects?: number | undefined; readonly lastSeq: Count } | null | undefined,
+  all: readonly Pick<KeyRow, 'revision'>[] | null,
+  reread: () => void,
+): void {
+  const { subjects, lastSeq = 0 } = state ?? {};
+  const [isInDoubt, setInDoubt] = useState(false);
+  const rereads = useRef(0);
+  const agrees = all?.length === subjects && all !== null;
+  // A key that was written after the report may be new or not, which neither begins a doubt nor ends one.
   const differs =
     all !== null &&
     subjects !== undefined &&
-    all.length !== subjects &&
-    all.every(({ revision }) => compare(revision, lastSeq) <= 0);
-  const doubt = differs ? [stream, all.length, subjects, lastSeq].join() : null;
-  const settled = useRef<string | null>(null);
+    (subjects > all.length || subjects < all.filter(({ revision }) => compare(revision, lastSeq) <= 0).length);
+  if (isInDoubt ? agrees || all === null : differs) setInDoubt(!isInDoubt);
   useEffect(() => {
-    if (doubt === null || doubt === settled.current) return;
-    const timer = setTimeout(() => {
-      settled.current = doubt;
-      reread();
-    }, doubtFor);
+    if (agrees) rereads.current = 0;
+    if (!isInDoubt) return;
+    const timer = setTimeout(
+      () => {
+        rereads.current += 1;
+        reread();
+      },
+      Math.min(doubtFor * 2 ** rereads.current, wait.most),
+    );
     return () => clearTimeout(timer);
-  }, [doubt, reread]);
+  }, [agrees, isInDoubt, reread]);
 }

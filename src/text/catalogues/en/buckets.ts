@@ -69,7 +69,7 @@ export default {
     writing: 'Writing…',
     delete: 'Delete…',
     deleteTitle: 'Delete {{key}}',
-    deleteBody: 'Writes a delete marker. Earlier revisions remain for as long as the bucket keeps them.',
+    deleteBody: 'Writes a delete marker. Earlier revisions remain only if the bucket keeps a history.',
     deleteDo: 'Delete key',
     purge: 'Purge…',
     purgeTitle: 'Purge {{key}}',

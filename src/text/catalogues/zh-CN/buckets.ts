@@ -63,7 +63,7 @@ export default {
     writing: '正在写入…',
     delete: '删除…',
     deleteTitle: '删除 {{key}}',
-    deleteBody: '将写入删除标记。较早的修订版本仍按存储桶的设置保留。',
+    deleteBody: '将写入删除标记。仅当存储桶保留历史时，较早的修订版本才会保留。',
     deleteDo: '删除键',
     purge: '清除…',
     purgeTitle: '清除 {{key}}',
