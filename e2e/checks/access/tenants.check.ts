@@ -12,7 +12,7 @@ import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 import type { Visitor } from '#e2e/support/operations.ts';
 import { afterServices, stopServices } from '#e2e/support/service.ts';
 import { alpha, bravo, keyIn, startTwoAccounts, type TwoAccounts } from '#e2e/support/two-accounts.ts';
-import { memoryLimit } from './memory-limit.ts';
+import { memoryLimit } from '#e2e/support/memory-limit.ts';
 
 const MiB = 2 ** 20;
 const keys = 200_000;

@@ -1,13 +1,21 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { advanced, notStarted, type RangeProgress, type RangeStep } from '#domain/messages/reading/message-search.ts';
 import type { SequenceRange } from '#domain/messages/reading/messages.ts';
 import { compare, type Count } from '#domain/base/count.ts';
 import { streamSince, type StreamIdentity } from '#domain/cluster/model/identity.ts';
 import type { Result } from '#lib/result.ts';
+import { sleep } from '#lib/waiting.ts';
 import type { PageLoadError } from './use-paged.ts';
 
 /** A forgotten run ends: it pauses after this time (ms). */
 const maxUnattendedMs = 5 * 60_000;
+
+const timers = {
+  after(ms: number, run: () => void) {
+    const timer = setTimeout(run, ms);
+    return () => clearTimeout(timer);
+  },
+};
 
 /** What to do with a range, step by step. */
 export interface RangeTask<Step extends RangeStep, Found> {
@@ -27,8 +35,6 @@ export interface RangeRun<Found> {
   readonly failure: PageLoadError | null;
   /** Before the next step. */
   readonly restMs: number;
-  /** The time since it was last started or continued. */
-  readonly unattendedMs: number;
 }
 
 export interface RangeControl<Found> extends RangeRun<Found> {
@@ -48,31 +54,30 @@ export function useRangeRun<Step extends RangeStep, Found>(create: () => RangeTa
     found: task.nothing,
     failure: null,
     restMs: 0,
-    unattendedMs: 0,
+  });
+  // Asks for the next step before the last one is drawn, so that the engine works meanwhile.
+  const goOn = useEffectEvent(async (signal: AbortSignal) => {
+    const startedAt = performance.now();
+    for (let now = run; now.state === 'running';) {
+      if (now.restMs > 0) await sleep(timers, now.restMs, signal);
+      const answer = signal.aborted ? null : await task.step(now.progress.next, now.found, signal);
+      if (answer === null || signal.aborted) return;
+      const next = afterStep(task, now, answer);
+      const isForgotten = next.state === 'running' && performance.now() - startedAt >= maxUnattendedMs;
+      const [before, after] = [now.progress, isForgotten ? ({ ...next, state: 'paused' } as const) : next];
+      setRun((current) => (current.state === 'running' && current.progress === before ? after : current));
+      now = after;
+    }
   });
   useEffect(() => {
-    if (run.state !== 'running') return;
     const abort = new AbortController();
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const step = async () => {
-      const waitingSince = performance.now();
-      if (run.restMs > 0) await new Promise((resolve) => (timer = setTimeout(resolve, run.restMs)));
-      const next = afterStep(task, run, await task.step(run.progress.next, run.found, abort.signal));
-      if (abort.signal.aborted) return;
-      const unattendedMs = run.unattendedMs + performance.now() - waitingSince;
-      const state = next.state === 'running' && unattendedMs >= maxUnattendedMs ? 'paused' : next.state;
-      setRun((current) => (current === run ? { ...next, state, unattendedMs } : current));
-    };
-    void step();
-    return () => {
-      abort.abort();
-      clearTimeout(timer);
-    };
-  }, [task, run]);
+    void goOn(abort.signal);
+    return () => abort.abort();
+  }, [run.state]);
   return {
     ...run,
     stop: () => setRun((now) => (now.state === 'running' ? { ...now, state: 'stopped' } : now)),
-    resume: () => setRun((now) => ({ ...now, state: 'running', failure: null, unattendedMs: 0 })),
+    resume: () => setRun((now) => ({ ...now, state: 'running', failure: null })),
   };
 }
 

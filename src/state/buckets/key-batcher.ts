@@ -10,6 +10,8 @@ export interface KnownKeys {
 /** From this many keys on, the list is re-rendered once per second instead of on every report. */
 const batchingThreshold = 5000;
 const batchInterval = 1000;
+/** Until the list is complete, each batch brings other rows into view, whose values are then read. */
+const fillingInterval = 3000;
 
 /**
  * The keys of one watch. Forwards reports as they arrive while there are few keys, and otherwise in one-second batches.
@@ -33,7 +35,7 @@ export class KeyBatcher {
   /** Emits the batched changes. */
   flush(): void {
     this.stop();
-    this.#next = performance.now() + batchInterval;
+    this.#next = performance.now() + (this.#known.complete ? batchInterval : fillingInterval);
     this.#known = { ...this.#known, rows: mergeKeys(this.#known.rows, this.#changed) };
     this.#changed = [];
     this.tell(this.#known);

@@ -11,6 +11,7 @@ const encoder = new TextEncoder();
 export class JsonWriter {
   readonly #pieces: Uint8Array<ArrayBuffer>[] = [];
   readonly #open = new Uint8Array(pieceBytes);
+  readonly #view = new DataView(this.#open.buffer);
   #at = 0;
   #closedBytes = 0;
 
@@ -57,7 +58,7 @@ export class JsonWriter {
     const maxBytes = key.length + 2 * bytes.length + 2;
     if (maxBytes > pieceBytes) return false;
     const start = this.#roomFor(maxBytes);
-    const end = copyEscaped(bytes, this.#open, this.raw(key).#at);
+    const end = copyEscaped(bytes, this.#view, this.raw(key).#at);
     this.#at = end ?? start;
     return end !== null;
   }
@@ -83,27 +84,27 @@ export class JsonWriter {
   }
 }
 
-/** For each byte: 0 if it stands for itself, what follows the backslash if it has a short escape, and otherwise 1. */
-const escapes = Uint8Array.from({ length: 256 }, (_, byte) => {
+/** The mark of a byte that needs more than a short escape. */
+const unfit = 1 << 24;
+
+/** For each byte: the one or two bytes that stand for it, and above them their number. */
+const escapes = Uint32Array.from({ length: 256 }, (_, byte) => {
   const at = '"\\\n\r\t'.indexOf(String.fromCharCode(byte));
-  return at < 0 ? Number(byte < space || byte > tilde) : '"\\nrt'.charCodeAt(at);
+  if (at >= 0) return backslash | ('"\\nrt'.charCodeAt(at) << 8) | (2 << 16);
+  return byte < space || byte > tilde ? unfit : byte | (1 << 16);
 });
 
-/** Returns where the string ends, or `null` at a byte that needs more than a short escape. */
-function copyEscaped(bytes: Uint8Array, to: Uint8Array, at: number): number | null {
+/** Returns where the string ends, or `null` if a byte is unfit. No branch depends on a quote, which JSON is full of. */
+function copyEscaped(bytes: Uint8Array, to: DataView, at: number): number | null {
   const [table, { length }] = [escapes, bytes];
-  to[at++] = quote;
+  to.setUint8(at++, quote);
   for (let index = 0; index < length; index += 1) {
-    const byte = bytes[index] ?? 0;
-    const escaped = table[byte] ?? 0;
-    if (escaped === 0) to[at++] = byte;
-    else if (escaped === 1) return null;
-    else {
-      to[at++] = backslash;
-      to[at++] = escaped;
-    }
+    const escaped = table[bytes[index] ?? 0] ?? unfit;
+    if (escaped === unfit) return null;
+    to.setUint16(at, escaped, true);
+    at += escaped >> 16;
   }
-  to[at++] = quote;
+  to.setUint8(at++, quote);
   return at;
 }
 
