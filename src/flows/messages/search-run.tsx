@@ -100,8 +100,10 @@ function Matches({ sought, sequences, facts, terms, onFound, setEnds, ...common 
   const empty =
     state === 'done' && messages === 0 ? (
       <NoMessages {...common} state={facts} />
-    ) : field !== undefined && !hasField && messages > 0 ? (
-      <EmptyState title={t('messages:find.noField', { name: literal(field.path), count: messages })}>
+    ) : field !== undefined && !hasField && messages > misfits + unopened ? (
+      <EmptyState
+        title={t('messages:find.noField', { name: literal(field.path), count: messages - misfits - unopened })}
+      >
         {field.type === null && t('messages:find.noFieldBody')}
       </EmptyState>
     ) : (

@@ -16,7 +16,7 @@ export function jsonFieldFinder(
 ): (body: Uint8Array) => boolean | null {
   // `JSON.parse` would round such a number and its neighbours to the same, so numbers are then read as strings.
   const isLong = /^-?\d{16,}$/.test(value);
-  const number = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(value) ? Number(value) : NaN;
+  const number = /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(value) ? Number(value) : NaN;
 
   /** `at`: where the rest of the path starts. Names are compared whole, so one may contain dots itself. */
   const has = (node: unknown, at: number): boolean => {

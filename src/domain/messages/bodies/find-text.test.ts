@@ -9,6 +9,13 @@ it.each([
   ['οδοσ', 'ΟΔΟΣ', 'ΟΔΟΣ'],
   ['café', 'cafe\u0301', 'cafe\u0301'],
   ['订单', String.raw`{"a":"\u8BA2\u5355"}`, String.raw`\u8BA2\u5355`],
+  ['S & S', String.raw`"S \u0026 S"`, String.raw`S \u0026 S`],
+  ['+49', String.raw`"\u002B49"`, String.raw`\u002B49`],
+  ['s://a/b', String.raw`"https:\/\/a\/b"`, String.raw`s:\/\/a\/b`],
+  [String.raw`C:\temp`, String.raw`"C:\\temp"`, String.raw`C:\\temp`],
+  ['say "hi"', String.raw`"say \"hi\""`, String.raw`say \"hi\"`],
+  ['émile zoë', String.raw`"\u00c9mile Zo\u00eb"`, String.raw`\u00c9mile Zo\u00eb`],
+  ['😀', String.raw`"\ud83d\ude00"`, String.raw`\ud83d\ude00`],
   ['a.c', 'abc', undefined],
 ])('looks for %s literally in %s', (text, within, match) => {
   expect(found(text, within)).toBe(match);

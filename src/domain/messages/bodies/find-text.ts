@@ -17,14 +17,11 @@ const lengthAfter = 120;
 
 /**
  * Returns a function that finds the first match in a text. It also finds other spellings of the same characters:
- * composed or decomposed, and as the `\u` escapes that many JSON encoders write.
+ * composed or decomposed, and as the escapes that JSON encoders write.
  */
 export function textFinder({ text, matchCase }: SearchText): (within: string) => Excerpt | null {
   const typed = [text, text.normalize('NFC'), text.normalize('NFD')];
-  const escapable = matchCase || !/\P{ASCII}/u.test(text) ? [text] : [text, text.toLowerCase(), text.toUpperCase()];
-  // Unicode folds no other letter to İ.
-  const literal = (character: string) => (!matchCase && /[iIİ]/.test(character) ? '[iİ]' : RegExp.escape(character));
-  const sought = [...typed, ...escapable.flatMap(escaped)].map((one) => Array.from(one, literal).join(''));
+  const sought = typed.map((one) => Array.from(one, (character) => spellings(character, matchCase)).join(''));
   return excerptFinder(new RegExp([...new Set(sought)].join('|'), matchCase ? 'u' : 'iu'));
 }
 
@@ -35,13 +32,19 @@ export function excerptFinder(pattern: RegExp): (within: string) => Excerpt | nu
   };
 }
 
-function escaped(text: string): readonly string[] {
+/** A pattern for one character. No encoder escapes a letter or digit of ASCII, and a plain pattern is much faster. */
+function spellings(character: string, matchCase: boolean): string {
+  // Unicode folds no other letter to İ.
+  if (!matchCase && /[iIİ]/.test(character)) return character === 'İ' ? String.raw`(?:[iİ]|\\u0130)` : '[iİ]';
+  if (/[a-zA-Z\d ]/.test(character)) return character;
+  const cases = matchCase ? [character] : [character, character.toLowerCase(), character.toUpperCase()];
   const hex = (unit: string) => unit.charCodeAt(0).toString(16).padStart(4, '0');
-  const beyondAscii = /[\u0080-\uffff]/g;
-  return [
-    text.replace(beyondAscii, (unit) => `\\u${hex(unit)}`),
-    text.replace(beyondAscii, (unit) => `\\u${hex(unit).toUpperCase()}`),
-  ];
+  const escapes = cases
+    .map((one) => one.split('').map(hex))
+    .flatMap((units) => [units, units.map((unit) => unit.toUpperCase())])
+    .map((units) => `\\u${units.join('\\u')}`);
+  const short = character === '/' ? '\\/' : JSON.stringify(character).slice(1, -1);
+  return `(?:${[...new Set([...escapes, short, character])].map(RegExp.escape).join('|')})`;
 }
 
 function excerptOf(text: string, start: number, end: number): Excerpt {
