@@ -1,5 +1,6 @@
 import type { AssetEffect } from '#domain/actions/commands/asset-commands.ts';
 import type { Command, Effect, Plan } from '#domain/actions/commands/command.ts';
+import { add, compare } from '#domain/base/count.ts';
 import type { Removal } from '#domain/base/removal.ts';
 import type { ConfigChange, ConfigProblem } from '#domain/config/schema/compare-config.ts';
 import { formatBytes, formatCount, formatDuration } from '#text/format.ts';
@@ -40,7 +41,7 @@ export function describeAssetEffect(
     case 'messagesGo':
       return describePurge(t, effect, removes, dependents);
     case 'messageGoes':
-      return describeMessageDelete(t, command, effect);
+      return describeMessageDelete(t, command, effect, dependents);
     case 'consumerComes':
       return { changes: [t('effects:consumerCreate')], risks: describeProblems(t, effect.problems) };
     case 'consumerChanges':
@@ -50,7 +51,7 @@ export function describeAssetEffect(
     case 'consumerPauses':
       return describePause(t, command, effect);
     case 'consumerResets':
-      return describeReset(t, effect);
+      return describeReset(t, effect, removes);
     case 'consumerUnpins':
       return describeUnpin(t, command, effect);
   }
@@ -172,29 +173,36 @@ function describePurge(
   if (before === null) return {};
   const { atLeast, atMost } = removes ?? { atLeast: 0, atMost: 0 };
   const counts = { count: atMost ?? before.messages, of: formatCount(before.messages) };
-  const { copies } = dependents;
   return {
     loss: {
       tone: removes === undefined ? 'ok' : 'crit',
       title: t(atLeast === atMost ? 'effects:purge' : 'effects:purgeAtMost', counts),
     },
     changes: [t('effects:purgeThen')],
-    removed: [
-      t('effects:purged'),
-      ...(copies.length > 0 ? [t('effects:copiesKeep', { streams: nameList(t, copies, maxNamesShown) })] : []),
-    ],
+    removed: [t('effects:purged'), ...describeKept(t, dependents)],
     clients: consumers ? [t('effects:purgeConsumers', { consumers: consumersText(t, consumers, dependents) })] : [],
   };
 }
 
-function describeMessageDelete(t: Translate, command: Command, { message }: EffectOf<'messageGoes'>): PlanText {
+function describeKept(t: Translate, { copies }: Dependents): readonly string[] {
+  return copies.length > 0 ? [t('effects:copiesKeep', { streams: nameList(t, copies, maxNamesShown) })] : [];
+}
+
+function describeMessageDelete(
+  t: Translate,
+  command: Command,
+  { message }: EffectOf<'messageGoes'>,
+  dependents: Dependents,
+): PlanText {
   if (message === null || command.kind !== 'messageDelete') return {};
   const time = formatExact(Date.parse(message.time));
   return {
     removed: [
       t('effects:message', { subject: fullName(message.subject), time, bytes: formatBytes(message.bytes) }),
       t(command.erase ? 'effects:messageErase' : 'effects:messageKeep'),
+      ...describeKept(t, dependents),
     ],
+    clients: dependents.consumers?.length === 0 ? [] : [t('effects:messageConsumers')],
   };
 }
 
@@ -231,9 +239,16 @@ function describePause(t: Translate, command: Command, effect: EffectOf<'consume
   };
 }
 
-function describeReset(t: Translate, { to, before }: EffectOf<'consumerResets'>): PlanText {
+function describeReset(
+  t: Translate,
+  { to, before }: EffectOf<'consumerResets'>,
+  removes: Removal | undefined,
+): PlanText {
   if (to === null || before === null) return {};
+  const passes = ({ streamSeq }: typeof before.ackFloor) => compare(to, add(streamSeq, 1)) > 0;
+  const skips = passes(before.ackPending === 0 ? before.delivered : before.ackFloor);
   return {
+    loss: skips && !removes ? { tone: 'warn', title: t('effects:resetSkips', { to: String(to) }) } : undefined,
     changes: [
       t('effects:consumerReset', { to: String(to) }),
       t('effects:consumerResetBefore', {
@@ -242,7 +257,10 @@ function describeReset(t: Translate, { to, before }: EffectOf<'consumerResets'>)
         ackPending: formatCount(before.ackPending),
       }),
     ],
-    clients: [t('effects:resetClients')],
+    clients: [
+      ...(skips ? [t('effects:resetSkipped')] : []),
+      ...(compare(to, before.delivered.streamSeq) <= 0 ? [t('effects:resetClients')] : []),
+    ],
   };
 }
 

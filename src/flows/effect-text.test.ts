@@ -265,3 +265,22 @@ it.each([
   const typed = confirmationText(planOf({ kind: 'streamUpdate', stream, config: '{}' }, effect));
   expect(typed).toBe(after === '1' ? 'S' : null);
 });
+
+it.each([
+  { to: 3, title: 'Removes no message', clients: /^From there on/ },
+  { to: 5, title: 'Removes no message', clients: /^From there on/ },
+  { to: 7, title: 'Skips the unfinished messages before sequence 7', clients: /skipped messages. From there on/ },
+  { to: 18, title: 'Skips the unfinished messages before sequence 18', clients: /skipped messages.$/ },
+])('a reset to $to of a consumer that has finished 4 and got 9: $title', ({ to, title, clients }) => {
+  const before = { delivered: { streamSeq: 9 }, ackFloor: { streamSeq: 4 }, ackPending: 5 };
+  const text = textOf(rescue, { kind: 'consumerResets', to, before } as Effect);
+  expect(answerOf(t, text).title).toBe(title);
+  expect(text.clients?.join(' ')).toMatch(clients);
+});
+
+it('erasing a message names the mirrors that keep it', () => {
+  const effect = { kind: 'messageGoes', message: { subject: 'a', time: '2001-09-09T00:00:00Z', bytes: 1 } } as Effect;
+  const copied = { copies: ['M'], consumers: null };
+  const { removed, clients } = textOf({ kind: 'messageDelete', stream, sequence: 1, erase: true }, effect, {}, copied);
+  expect([removed?.at(-1), clients]).toEqual([expect.stringContaining('keep what they have: M'), [expect.any(String)]]);
+});

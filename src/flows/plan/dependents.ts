@@ -22,7 +22,10 @@ export interface Dependents {
 export function useDependents(plan: Plan | null): Dependents {
   const command = plan?.command;
   const isNamed =
-    command?.kind === 'streamDelete' || command?.kind === 'streamPurge' || command?.kind === 'streamUpdate';
+    command?.kind === 'streamDelete' ||
+    command?.kind === 'streamPurge' ||
+    command?.kind === 'messageDelete' ||
+    command?.kind === 'streamUpdate';
   const stream = isNamed ? command.stream : null;
   const copies = useCopiesOf(stream === null ? [] : [stream]).map(nameOfCopy);
   const { rows, loaded } = useConsumers(stream);

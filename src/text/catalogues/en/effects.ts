@@ -111,7 +111,7 @@ export default {
   consumerDeleteCounts:
     'Outstanding acks: {{ackPending}}. Unprocessed messages: {{pending}}. Waiting pulls: {{waiting}}.',
   consumerBound: 'A client is bound to it.',
-  consumerRecreated: 'A client that creates it again starts from the beginning.',
+  consumerRecreated: 'If a client creates it again, its deliver policy decides which messages are repeated or skipped.',
   consumerUnread: 'The consumer is not responding, so its backlog is unknown.',
   consumerPause: 'No messages are delivered until {{until}}.',
   consumerPauseLeft: 'That is {{left}} from now, according to the server’s clock.',
@@ -229,6 +229,9 @@ export default {
   purgeConsumers: 'Its consumers ({{consumers}}) never get the purged messages that are still undelivered.',
   losesPosition: 'Loses the consumer’s position',
   pausedClients: 'They can still acknowledge what they have received.',
+  resetSkips: 'Skips the unfinished messages before sequence {{to}}',
+  resetSkipped: 'They never get the skipped messages.',
+  messageConsumers: 'Consumers that have yet to get it never do.',
   resetClients: 'From there on, acknowledged messages are delivered again.',
   nextPinned: 'The next client that pulls is pinned instead.',
   byCounts: 'By the counts, removes no message',
