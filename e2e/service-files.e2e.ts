@@ -135,7 +135,7 @@ for (const digest of ['right', 'wrong']) {
       await expect(state).toContainText('Digest verified');
     } else {
       expect(await download.failure()).not.toBeNull();
-      await expect(state).toContainText('digests do not match');
+      await expect(state).toContainText('does not match its digest');
     }
     expect(downloads).toHaveLength(1);
   });

@@ -9,8 +9,8 @@ import { readInOrder } from './ordered-consumer.ts';
 import type { Transport } from './transport.ts';
 
 /**
- * Downloads an object. `take` is called with each chunk and the object's size, and the next chunk waits for it. The
- * size and the digest are verified by the time this resolves. `null`: there is no such object.
+ * Downloads an object. `take` is called with each chunk and the object's size, and the next chunk waits for it. It
+ * is whole if its size and digest are as its entry says. `null`: there is no such object.
  */
 export function getObject(
   transport: Transport,
@@ -19,7 +19,7 @@ export function getObject(
   take: (chunk: Uint8Array, size: number) => Promise<void>,
   signal: AbortSignal,
   newHash: Sha256 = () => sha256.create(),
-): Promise<Result<{ readonly info: unknown } | null, StoreError>> {
+): Promise<Result<{ readonly info: unknown; readonly isWhole: boolean } | null, StoreError>> {
   return runStoreOperation(transport, place, 'read', async (client) => {
     const info = await entryFields(client, entry);
     if (info === null || info['deleted']) return null;
@@ -39,10 +39,7 @@ export function getObject(
       const filter = chunksSubject(place.bucket, chunksIdOf(info));
       await readInOrder(client, { filter, start: 'all', take: takeChunk }, signal);
     }
-    if (received !== size || !isDigest(digest.slice(digestType.length), hash.digest())) {
-      throw new Error('received a corrupt object, digests do not match');
-    }
-    return { info };
+    return { info, isWhole: received === size && isDigest(digest.slice(digestType.length), hash.digest()) };
   });
 }
 

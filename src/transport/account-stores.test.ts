@@ -95,15 +95,15 @@ it.each(['hex', 'base64', 'base64url'] as const)('a download is checked against 
     const { transport } = objectsWorld({ nuid: 'id', size: 1, digest });
     return getObject(transport, place, upload, () => Promise.resolve(), never);
   };
-  expect(await download('x')).toMatchObject({ ok: true });
-  expect(await download('y')).toMatchObject({ ok: false, error: { code: 'refused' } });
+  expect(await download('x')).toMatchObject({ value: { isWhole: true } });
+  expect(await download('y')).toMatchObject({ value: { isWhole: false } });
 });
 
 it.each([0, 0.5, 2, undefined])('a download of one byte fails if its entry gives the size %s', async (size) => {
   const digest = `SHA-256=${createHash('sha256').update('x').digest('hex')}`;
   const { transport } = objectsWorld({ nuid: 'id', size, digest });
   const take = vi.fn(() => Promise.resolve());
-  expect(await getObject(transport, place, upload, take, never)).toMatchObject({ error: { code: 'refused' } });
+  expect(await getObject(transport, place, upload, take, never)).toMatchObject({ value: { isWhole: false } });
   expect(take).toHaveBeenCalledTimes(size === 2 ? 1 : 0);
 });
 

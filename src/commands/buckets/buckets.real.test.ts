@@ -408,8 +408,8 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     });
     const damaged = await follow(value, down, ended);
     expect(damaged).toMatchObject({
-      end: { kind: 'failed', failure: { kind: 'refused' } },
-      report: { content: null },
+      end: { kind: 'failed' },
+      report: { content: null, fault: 'wrongDigest' },
     });
 
     expect(await ask('objectList', { stream: stream('OBJ_none') })).toMatchObject({ ok: false });

@@ -68,7 +68,7 @@ async function download(
   if (unwanted.signal.aborted) return { kind: 'tooLarge', limitBytes: maxDownloadBytes };
   if (!got.ok) return clientFailure(got.error);
   if (got.value === null) return { kind: 'refused', code: null, description: 'object not found' };
-  const file = await sink.finish();
+  const file = got.value.isWhole ? await sink.finish() : err('wrongDigest' as const);
   if (!file.ok) {
     transfer.notStored(file.error);
     return { kind: 'unreadable' };

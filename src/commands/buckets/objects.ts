@@ -9,7 +9,7 @@ import {
 import type { BucketArgs } from '#domain/account/client-queries.ts';
 import { entryOf, isPlainToken } from '#domain/buckets/object-entry.ts';
 import type { Count } from '#domain/base/count.ts';
-import type { FinishedFile, SinkFault } from '#domain/base/files.ts';
+import type { FinishedFile } from '#domain/base/files.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import type { AccountQueries } from '#contract/contract.ts';
 import { err, ok } from '#lib/result.ts';
@@ -118,7 +118,7 @@ export class Transfer {
     this.#report = { ...this.#report, object, content };
   }
 
-  notStored(fault: SinkFault): void {
+  notStored(fault: NonNullable<TransferReport['fault']>): void {
     this.#report = { ...this.#report, fault };
   }
 

@@ -116,7 +116,7 @@ export interface TransferReport {
   /** The downloaded data once it is finished, or the link that streams it. */
   readonly content: FinishedFile | null;
   /** Why the downloaded data could not be stored. */
-  readonly fault?: SinkFault;
+  readonly fault?: SinkFault | 'wrongDigest';
   /**
    * For an interrupted upload: what happened to the chunks already stored. `removing`: waiting for the store to
    * respond.

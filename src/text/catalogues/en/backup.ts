@@ -56,6 +56,7 @@ export default {
   stopped: 'Backup stopped. Nothing was saved.',
   failed: 'The backup failed.',
   fault: {
+    wrongDigest: 'The object is corrupt: its data does not match its digest.',
     notArchive: 'The data is not a stream backup, or it uses a newer format.',
     truncated: 'The backup is truncated: the end of the data is missing.',
     damaged: 'The backup is corrupt: a checksum does not match.',

@@ -47,6 +47,7 @@ export default {
   stopped: '备份已停止，未保存任何内容。',
   failed: '备份失败。',
   fault: {
+    wrongDigest: '对象已损坏：数据与其摘要不匹配。',
     notArchive: '数据不是流的备份，或使用了较新版本的格式。',
     truncated: '备份被截断：数据末尾缺失。',
     damaged: '备份已损坏：校验和不匹配。',
