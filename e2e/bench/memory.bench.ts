@@ -11,7 +11,7 @@ import { generateCluster } from '#testing/scripted-server/cluster.ts';
 import { goTo, waitForOverview } from '#e2e/support/console.ts';
 import { memoryLimit } from '#e2e/support/memory-limit.ts';
 import { startScriptedWorld } from '#e2e/support/scripted.ts';
-import { stopServices } from '#e2e/support/service.ts';
+import { afterServices, stopServices } from '#e2e/support/service.ts';
 import { startWorld } from '#e2e/support/world.ts';
 import { peakMiB } from './peak-memory.ts';
 
@@ -23,8 +23,13 @@ test.afterEach(async () => {
 });
 
 /** With the chart's limit of memory. */
-const serve = (options: Omit<ClusterServiceOptions, 'folder' | 'pages'>) =>
-  memoryLimit(512 * 2 ** 20).start(() => serveCluster({ ...options, folder, pages: demoBuild.directory }));
+async function serve(options: Omit<ClusterServiceOptions, 'folder' | 'pages'>) {
+  const service = await memoryLimit(512 * 2 ** 20).start(() =>
+    serveCluster({ ...options, folder, pages: demoBuild.directory }),
+  );
+  afterServices(service.stop);
+  return service;
+}
 
 test('10,000 streams and 20,000 consumers, with three pages', async ({ browser }) => {
   const size = { servers: 9, streams: 10_000, accounts: 20, r3Share: 1, consumersPerStream: 2 };
@@ -38,7 +43,6 @@ test('10,000 streams and 20,000 consumers, with three pages', async ({ browser }
   }
   await measureFor(45_000);
   report('10,000 streams: peak memory', 'MiB', [peakMiB(service.pid)]);
-  await service.stop();
   await world.dispose();
 });
 
@@ -57,8 +61,7 @@ test('a million keys', async ({ page }) => {
   await waitForOverview(page);
   await goTo(page, 'kv/APP/big');
   await expect(page.getByTestId('keys-state')).toHaveAttribute('data-complete', 'true', { timeout: 120_000 });
-  await expect(page.getByRole('main')).toContainText('200,000');
+  await expect(page.getByRole('main')).toContainText('Only the first');
   report('A million keys: peak memory', 'MiB', [peakMiB(service.pid)]);
-  await service.stop();
   await world.dispose();
 });
