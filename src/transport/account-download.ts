@@ -39,7 +39,10 @@ export function getObject(
       const filter = chunksSubject(place.bucket, chunksIdOf(info));
       await readInOrder(client, { filter, start: 'all', take: takeChunk }, signal);
     }
-    return { info, isWhole: received === size && isDigest(digest.slice(digestType.length), hash.digest()) };
+    const isWhole = received === size && isDigest(digest.slice(digestType.length), hash.digest());
+    if (!isWhole && (await entryFields(client, entry))?.['nuid'] !== info['nuid'])
+      throw new Error('the object was replaced meanwhile');
+    return { info, isWhole };
   });
 }
 

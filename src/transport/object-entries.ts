@@ -43,10 +43,12 @@ export function listEntries(
 ): Promise<Result<null, StoreError>> {
   return runStoreOperation(transport, place, 'read', async (client) => {
     const filter = entrySubject(place.bucket, '>');
-    if ((await newest(client, filter)) === null) return null;
+    const last = await newest(client, filter);
+    if (last === null) return null;
     await readInOrder(client, {
       filter,
       start: 'last_per_subject',
+      through: last.revision,
       take: ({ subject, body, seq, time }) =>
         take({ entry: subject.slice(filter.length - 1), body, revision: seq }, time),
     });

@@ -22,21 +22,43 @@ async function reading(more = {}, stored = 3) {
 
 const whole = { ok: true, value: undefined };
 
-it('ends with the delivery that announces no more', async () => {
-  const { deliver, taken, ended, isSubscribed } = await reading();
+it('ends with as many as were stored, also if whoever takes them frees their bytes', async () => {
+  const take = ({ body }: { body: Uint8Array<ArrayBuffer> }) => body.buffer.transfer(0).byteLength === 0;
+  const { deliver, ended, isSubscribed } = await reading({ take }, 2);
   deliver(1, 4, 2);
   deliver(2, 5, 1);
-  deliver(3, 9, 1);
+  await pass();
+  expect([ended.mock.calls, isSubscribed()]).toEqual([[[whole]], false]);
+});
+
+it('does not take a replica that lags for all that the leader has', async () => {
+  const { deliver, status, taken, ended } = await reading({ through: 9 }, 0);
+  status({ 'Nats-Last-Consumer': '0' });
+  deliver(1, 4, 0);
+  deliver(2, 9, 1);
   await pass();
   expect(ended).not.toHaveBeenCalled();
-  deliver(4, 10, 0);
+  deliver(3, 10, 0);
   await pass();
-  expect([taken, ended.mock.calls, isSubscribed()]).toEqual([[4, 5, 9, 10], [[whole]], false]);
+  expect([taken, ended.mock.calls]).toEqual([[4, 9, 10], [[whole]]]);
+});
+
+it('outlives a pause of the program', async () => {
+  const { deliver, taken, ended } = await reading({ onCaughtUp: () => undefined }, 0);
+  const paused = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+  deliver(1, 4, 0);
+  await pass();
+  paused.mockRestore();
+  expect([taken, ended.mock.calls]).toEqual([[4], []]);
 });
 
 it.each([
   ['a later delivery', (server: Awaited<ReturnType<typeof reading>>) => server.deliver(3, 9, 0)],
   ['a heartbeat', (server: Awaited<ReturnType<typeof reading>>) => server.status({ 'Nats-Last-Consumer': '3' })],
+  [
+    'an idle consumer with pending messages',
+    (server: Awaited<ReturnType<typeof reading>>) => server.status({ 'Nats-Last-Consumer': '1' }),
+  ],
   ['silence', () => pass(10_000)],
 ])('goes on with another consumer when %s shows a loss', async (_, show) => {
   const server = await reading();
@@ -50,12 +72,9 @@ it.each([
   expect([server.taken, server.ended.mock.calls]).toEqual([[4, 5, 9], [[whole]]]);
 });
 
-it('believes an idle consumer only if the server says that nothing is pending', async () => {
+it('ends on an idle consumer if the server says that nothing is pending', async () => {
   const { deliver, status, progress, ended } = await reading();
   deliver(1, 4, 2);
-  status({ 'Nats-Last-Consumer': '1' });
-  await pass();
-  expect(ended).not.toHaveBeenCalled();
   Object.assign(progress, { num_pending: 0, delivered: { consumer_seq: 1 } });
   status({ 'Nats-Last-Consumer': '1' });
   await pass();

@@ -1,5 +1,5 @@
 import type { Msg } from 'nats.ws';
-import { add, type Count } from '#domain/base/count.ts';
+import { add, compare, type Count } from '#domain/base/count.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { readDeliveries, type DeliveredMessage, type Delivery } from '#domain/messages/reading/delivered-message.ts';
 import { isRecord } from '#lib/is-record.ts';
@@ -14,10 +14,17 @@ const heartbeat: DurationMs = 1000;
 const maxSilence: DurationMs = 10_000;
 /** A reading that does not move for this long fails (ms). */
 const maxStandstill: DurationMs = 30_000;
+/** Longer than a request takes. More time between two looks means that this program was paused (ms). */
+const maxStep: DurationMs = 6000;
 
 export interface OrderedReading {
   readonly filter: string;
   readonly start: 'all' | 'last_per_subject' | Count;
+  /**
+   * A sequence that the leader has. The consumer may be on a replica that lags, so the reading does not end before it.
+   * It then also takes what is written meanwhile, such as the replacement of a message that it has not got yet.
+   */
+  readonly through?: Count;
   /** Returns false to end the reading. The server sends no faster than messages are taken. */
   readonly take: (message: DeliveredMessage) => boolean | Promise<boolean>;
   /** Makes it a watch, which has no bodies and goes on when all stored messages are taken. */
@@ -50,7 +57,8 @@ type Arrival = Delivery[] | Msg | Error;
 class OrderedConsumer {
   #start: OrderedReading['start'];
   #isCaughtUp = false;
-  #movedAt = performance.now();
+  #stillMs = 0;
+  #lookedAt = performance.now();
   #wake: () => void = () => undefined;
 
   constructor(
@@ -77,6 +85,7 @@ class OrderedConsumer {
     });
     try {
       const { name, total } = await this.#create(inbox);
+      if (this.#isCaughtUp) this.#moved();
       if (total === 0 && !this.#catchUp()) return 'done';
       let taken = 0;
       for (let heardAt = performance.now(); ; heardAt = performance.now()) {
@@ -89,22 +98,26 @@ class OrderedConsumer {
           const lastSent = this.#answer(arrival);
           if (lastSent === null) continue;
           if (lastSent !== taken) return 'broken';
-          if (this.#isCaughtUp) this.#movedAt = performance.now();
-          else if (arrivals.length === 0 && (await this.#hasSentAll(name, taken)) && !this.#catchUp()) return 'done';
+          if (this.#isCaughtUp) this.#moved();
+          const pending = this.#isCaughtUp || arrivals.length > 0 ? NaN : await this.#pendingAfter(name, taken);
+          // Before 2.14, a consumer with `last_per_subject` stops at a message that was removed after its start.
+          if (pending > 0) return 'broken';
+          if (pending === 0 && !this.#catchUp()) return 'done';
           continue;
         }
         const messages = readDeliveries(arrival, taken + 1);
         for (const message of messages) {
           if (this.signal.aborted) throw new Error('the reading ended');
+          // Whoever takes the message may free its bytes.
+          const { isLast } = message;
           const answer = this.reading.take(message);
           if (!(typeof answer === 'boolean' ? answer : await answer)) return 'done';
           this.#start = add(message.seq, 1);
           taken += 1;
-          // A watch gets what it has missed later, so it need not wait for a pause in the writing.
-          const hasAll = message.isLast || (taken === total && this.reading.onCaughtUp !== undefined);
+          const hasAll = isLast || (taken === total && this.reading.through === undefined);
           if (hasAll && !this.#catchUp()) return 'done';
         }
-        if (messages.length > 0) this.#movedAt = performance.now();
+        if (messages.length > 0) this.#moved();
         if (messages.length < arrival.length) return 'broken';
       }
     } finally {
@@ -127,12 +140,20 @@ class OrderedConsumer {
 
   #assertGoing(): void {
     if (this.signal.aborted || this.client.native.isClosed()) throw new Error('the reading ended');
-    if (performance.now() - this.#movedAt > maxStandstill) throw new Error('the store stood still');
+    this.#stillMs += Math.min(performance.now() - this.#lookedAt, maxStep);
+    this.#lookedAt = performance.now();
+    if (this.#stillMs > maxStandstill) throw new Error('the store stood still');
+  }
+
+  #moved(): void {
+    this.#stillMs = 0;
+    this.#lookedAt = performance.now();
   }
 
   /** Returns whether the reading goes on. */
   #catchUp(): boolean {
-    const { onCaughtUp } = this.reading;
+    const { onCaughtUp, through } = this.reading;
+    if (through !== undefined && (typeof this.#start === 'string' || compare(this.#start, through) <= 0)) return true;
     if (!this.#isCaughtUp) onCaughtUp?.();
     this.#isCaughtUp = true;
     return onCaughtUp !== undefined;
@@ -173,9 +194,9 @@ class OrderedConsumer {
   }
 
   /** The last delivery may announce more, if a message expires meanwhile, and on older servers for a key such as `a*`. */
-  async #hasSentAll(name: string, taken: number): Promise<boolean> {
+  async #pendingAfter(name: string, taken: number): Promise<number> {
     const { sent, pending } = progressOf(await this.client.ask('CONSUMER.INFO', null, name).catch(() => null));
-    return pending === 0 && sent <= taken;
+    return sent <= taken ? pending : NaN;
   }
 }
 

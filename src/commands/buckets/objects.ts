@@ -26,21 +26,23 @@ export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Qu
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
-  const objects: ListedObject[] = [];
+  const objects = new Map<string, ListedObject>();
   const state = { unreadable: 0, cut: false, bytes: 0 };
   const listed = await listEntries(transport, place, ({ entry, body, revision }, at) => {
     state.bytes += body.byteLength;
-    state.cut = objects.length >= maxObjects || state.bytes > maxEntryBytes;
+    state.cut = objects.size >= maxObjects || state.bytes > maxEntryBytes;
     if (state.cut) return false;
+    // An entry that is written during the listing comes again.
+    objects.delete(entry);
     // An empty body is the marker that servers leave in place of a removed entry.
     if (body.byteLength === 0) return true;
     const read = isPlainToken(entry) ? objectInfo.read(body) : null;
     if (read?.ok !== true) state.unreadable += 1;
-    else if (!read.value.deleted) objects.push({ ...rowOf(entry, read.value), revision, at });
+    else if (!read.value.deleted) objects.set(entry, { ...rowOf(entry, read.value), revision, at });
     return true;
   });
   if (!listed.ok) return err(clientFailure(listed.error));
-  return ok({ objects, unreadable: state.unreadable, cut: state.cut });
+  return ok({ objects: [...objects.values()], unreadable: state.unreadable, cut: state.cut });
 }
 
 /** Deletes an object and its chunks, if it is still at this revision. `null`: at any. */

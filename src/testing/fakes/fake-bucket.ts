@@ -51,8 +51,10 @@ export function fakeBucket(info: object | null = null) {
     /** The consumer's delivery with this number. */
     deliver(number: number, seq: number, pending: number, body = 'x') {
       const reply = `$JS.ACK.S.c.1.${seq}.${number}.1700000000000000000.${pending}`;
-      const [data, subject] = [Buffer.from(body), Buffer.from('$KV.b.k')];
-      callback?.(null, { data, reply, _rdata: data, _msg: { subject, reply: Buffer.from(reply), hdr: -1 } });
+      // As they come from the socket, all parts are in one buffer.
+      const all = new TextEncoder().encode(`$KV.b.k${reply}${body}`);
+      const [subject, ack, data] = [all.subarray(0, 7), all.subarray(7, -body.length), all.subarray(-body.length)];
+      callback?.(null, { data, reply, _rdata: data, _msg: { subject, reply: ack, hdr: -1 } });
     },
     status(lines: Record<string, string>, reply = '') {
       const headers = new MsgHdrsImpl(100, 'status');
