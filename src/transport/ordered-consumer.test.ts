@@ -52,13 +52,10 @@ it('outlives a pause of the program', async () => {
   expect([taken, ended.mock.calls]).toEqual([[4], []]);
 });
 
-it.each([
-  ['a later delivery', (server: Awaited<ReturnType<typeof reading>>) => server.deliver(3, 9, 0)],
-  ['a heartbeat', (server: Awaited<ReturnType<typeof reading>>) => server.status({ 'Nats-Last-Consumer': '3' })],
-  [
-    'an idle consumer with pending messages',
-    (server: Awaited<ReturnType<typeof reading>>) => server.status({ 'Nats-Last-Consumer': '1' }),
-  ],
+it.each<[string, (server: Awaited<ReturnType<typeof reading>>) => unknown]>([
+  ['a later delivery', (server) => server.deliver(3, 9, 0)],
+  ['a heartbeat', (server) => server.status({ 'Nats-Last-Consumer': '3' })],
+  ['an idle consumer with pending messages', (server) => server.status({ 'Nats-Last-Consumer': '1' })],
   ['silence', () => pass(10_000)],
 ])('goes on with another consumer when %s shows a loss', async (_, show) => {
   const server = await reading();

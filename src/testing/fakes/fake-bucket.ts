@@ -49,14 +49,14 @@ export function fakeBucket(info: object | null = null) {
     transport: { state: 'live', link, inbox: () => 'inbox' } as unknown as Transport,
     isSubscribed: () => callback !== null,
     /** The consumer's delivery with this number. */
-    deliver(number: number, seq: number, pending: number, body = 'x') {
+    deliver: (number: number, seq: number, pending: number, body = 'x') => {
       const reply = `$JS.ACK.S.c.1.${seq}.${number}.1700000000000000000.${pending}`;
       // As they come from the socket, all parts are in one buffer.
       const all = new TextEncoder().encode(`$KV.b.k${reply}${body}`);
       const [subject, ack, data] = [all.subarray(0, 7), all.subarray(7, -body.length), all.subarray(-body.length)];
       callback?.(null, { data, reply, _rdata: data, _msg: { subject, reply: ack, hdr: -1 } });
     },
-    status(lines: Record<string, string>, reply = '') {
+    status: (lines: Record<string, string>, reply = '') => {
       const headers = new MsgHdrsImpl(100, 'status');
       for (const [name, value] of Object.entries(lines)) headers.set(name, value);
       callback?.(null, { data: new Uint8Array(), reply, headers });
