@@ -37,7 +37,7 @@ export function describeAssetEffect(
             : [],
       };
     case 'streamChanges':
-      return describeStreamUpdate(t, effect, dependents);
+      return describeStreamUpdate(t, effect, removes, dependents);
     case 'messagesGo':
       return describePurge(t, effect, removes, dependents);
     case 'messageGoes':
@@ -51,7 +51,7 @@ export function describeAssetEffect(
     case 'consumerPauses':
       return describePause(t, command, effect);
     case 'consumerResets':
-      return describeReset(t, effect, removes);
+      return describeReset(t, effect);
     case 'consumerUnpins':
       return describeUnpin(t, command, effect);
   }
@@ -103,10 +103,22 @@ export function leavesOne({ changes }: EffectOf<'streamChanges'>): boolean {
   );
 }
 
-function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>, dependents: Dependents): PlanText {
+function describeStreamUpdate(
+  t: Translate,
+  effect: EffectOf<'streamChanges'>,
+  removes: Removal | undefined,
+  dependents: Dependents,
+): PlanText {
   const text = describeNewSettings(t, effect, dependents);
-  if (!discardsByUpdate(effect)) return text;
-  return { ...(leavesOne(effect) && { loss: singleReplicaLoss(t) }), removed: [t('effects:leftReplicas')], ...text };
+  const discards = discardsByUpdate(effect);
+  const consumers = consumersText(t, null, dependents);
+  const isMissed = removes !== undefined && dependents.consumers?.length !== 0;
+  return {
+    ...(discards && leavesOne(effect) && { loss: singleReplicaLoss(t) }),
+    ...text,
+    removed: [...(discards ? [t('effects:leftReplicas')] : []), ...(removes ? describeKept(t, dependents) : [])],
+    clients: [...(text.clients ?? []), ...(isMissed ? [t('effects:purgeConsumers', { consumers })] : [])],
+  };
 }
 
 export function singleReplicaLoss(t: Translate): Answer {
@@ -115,7 +127,7 @@ export function singleReplicaLoss(t: Translate): Answer {
 
 function describeNewSettings(t: Translate, effect: EffectOf<'streamChanges'>, dependents: Dependents): PlanText {
   const { changes, risks } = describeChanges(t, effect);
-  const { dropped, starved } = narrowingOf(effect.changes, dependents);
+  const { dropped, unsourced, starved } = narrowingOf(effect.changes, dependents);
   const { copies } = dependents;
   const all = [...changes, ...(effect.moves ? [t('effects:moves')] : [])];
   if (effect.seals)
@@ -125,13 +137,16 @@ function describeNewSettings(t: Translate, effect: EffectOf<'streamChanges'>, de
       clients: [t('effects:publishersFail')],
       risks: [...describeProblems(t, effect.problems), ...describeCutOff(t, copies)],
     };
-  if (dropped.length === 0) return { changes: all, risks };
+  if (dropped.length + unsourced.length === 0) return { changes: all, risks };
   return {
     changes: all,
-    clients: [t('effects:dropped', { subjects: nameList(t, dropped, maxNamesShown) })],
+    clients: [
+      ...(dropped.length > 0 ? [t('effects:dropped', { subjects: nameList(t, dropped, maxNamesShown) })] : []),
+      ...(unsourced.length > 0 ? [t('effects:unsourced', { streams: nameList(t, unsourced, maxNamesShown) })] : []),
+    ],
     risks: [
       ...risks,
-      ...(starved === undefined ? [t('effects:starvedUnknown')] : []),
+      ...(starved === undefined && dropped.length > 0 ? [t('effects:starvedUnknown')] : []),
       ...(starved?.length
         ? [t('effects:starved', { count: starved.length, consumers: nameList(t, starved, maxAtRisk) })]
         : []),
@@ -239,16 +254,12 @@ function describePause(t: Translate, command: Command, effect: EffectOf<'consume
   };
 }
 
-function describeReset(
-  t: Translate,
-  { to, before }: EffectOf<'consumerResets'>,
-  removes: Removal | undefined,
-): PlanText {
+function describeReset(t: Translate, { to, before }: EffectOf<'consumerResets'>): PlanText {
   if (to === null || before === null) return {};
   const passes = ({ streamSeq }: typeof before.ackFloor) => compare(to, add(streamSeq, 1)) > 0;
   const skips = passes(before.ackPending === 0 ? before.delivered : before.ackFloor);
   return {
-    loss: skips && !removes ? { tone: 'warn', title: t('effects:resetSkips', { to: String(to) }) } : undefined,
+    loss: skips ? { tone: 'warn', title: t('effects:resetSkips', { to: String(to) }) } : undefined,
     changes: [
       t('effects:consumerReset', { to: String(to) }),
       t('effects:consumerResetBefore', {

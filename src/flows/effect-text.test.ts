@@ -204,8 +204,8 @@ const plans: readonly (readonly [Command, Effect])[] = [
   ),
   [rescue, { kind: 'streamComes', replicas: 3, candidates: servers, problems: [] }],
   [
-    { kind: 'messageDelete', stream, sequence: 1, erase: true } as Command,
-    { kind: 'messageGoes', message: { subject: 'a.b', time: '2001-09-09T00:00:00Z', bytes: 1 } } as Effect,
+    { kind: 'messageDelete', stream, sequence: 1, erase: true },
+    { kind: 'messageGoes', message: { subject: 'a.b', time: '2001-09-09T00:00:00Z', bytes: 1 } },
   ],
   [rescue, { kind: 'consumerComes', problems: [] }],
   [rescue, { kind: 'consumerChanges', changes: [subjects], problems: [] }],
@@ -283,4 +283,15 @@ it('erasing a message names the mirrors that keep it', () => {
   const copied = { copies: ['M'], consumers: null };
   const { removed, clients } = textOf({ kind: 'messageDelete', stream, sequence: 1, erase: true }, effect, {}, copied);
   expect([removed?.at(-1), clients]).toEqual([expect.stringContaining('keep what they have: M'), [expect.any(String)]]);
+});
+
+it('an edit names who misses what it deletes, and the sources that it drops', () => {
+  const changes = [
+    { field: 'sources', before: '[{"name":"P"},{"name":"U"}]', after: '[{"name":"U"}]', isFinal: false },
+  ];
+  const effect = { kind: 'streamChanges', changes, problems: [], moves: false, seals: false } as Effect;
+  const readers = { copies: ['M'], consumers: [{ name: 'billing', filters: [] }] };
+  const { clients, removed } = textOf(rescue, effect, { removes: { atLeast: 1, atMost: 1 } }, readers);
+  expect(clients?.join(' ')).toMatch(/nothing more from P\. Its consumers \(billing\) never get/);
+  expect(removed?.join(' ')).toContain('keep what they have: M');
 });

@@ -55,23 +55,10 @@ export function useRangeRun<Step extends RangeStep, Found>(create: () => RangeTa
     failure: null,
     restMs: 0,
   });
-  // Asks for the next step before the last one is drawn, so that the engine works meanwhile.
-  const goOn = useEffectEvent(async (signal: AbortSignal) => {
-    const startedAt = performance.now();
-    for (let now = run; now.state === 'running';) {
-      if (now.restMs > 0) await sleep(timers, now.restMs, signal);
-      const answer = signal.aborted ? null : await task.step(now.progress.next, now.found, signal);
-      if (answer === null || signal.aborted) return;
-      const next = afterStep(task, now, answer);
-      const isForgotten = next.state === 'running' && performance.now() - startedAt >= maxUnattendedMs;
-      const [before, after] = [now.progress, isForgotten ? ({ ...next, state: 'paused' } as const) : next];
-      setRun((current) => (current.state === 'running' && current.progress === before ? after : current));
-      now = after;
-    }
-  });
+  const goOn = useEffectEvent((signal: AbortSignal) => void takeSteps(task, run, setRun, signal));
   useEffect(() => {
     const abort = new AbortController();
-    void goOn(abort.signal);
+    goOn(abort.signal);
     return () => abort.abort();
   }, [run.state]);
   return {
@@ -79,6 +66,26 @@ export function useRangeRun<Step extends RangeStep, Found>(create: () => RangeTa
     stop: () => setRun((now) => (now.state === 'running' ? { ...now, state: 'stopped' } : now)),
     resume: () => setRun((now) => ({ ...now, state: 'running', failure: null })),
   };
+}
+
+/** Asks for the next step before the last one is drawn, so that the engine works meanwhile. */
+async function takeSteps<Step extends RangeStep, Found>(
+  task: RangeTask<Step, Found>,
+  run: RangeRun<Found>,
+  setRun: (change: (current: RangeRun<Found>) => RangeRun<Found>) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const startedAt = performance.now();
+  for (let now = run; now.state === 'running';) {
+    if (now.restMs > 0) await sleep(timers, now.restMs, signal);
+    const answer = signal.aborted ? null : await task.step(now.progress.next, now.found, signal);
+    if (answer === null || signal.aborted) return;
+    const next = afterStep(task, now, answer);
+    const isForgotten = next.state === 'running' && performance.now() - startedAt >= maxUnattendedMs;
+    const [before, after] = [now.progress, isForgotten ? ({ ...next, state: 'paused' } as const) : next];
+    setRun((current) => (current.state === 'running' && current.progress === before ? after : current));
+    now = after;
+  }
 }
 
 function afterStep<Step extends RangeStep, Found>(

@@ -4,6 +4,7 @@ import { isSubset, subjectsOverlap } from '#domain/base/subjects.ts';
 import type { CopyBalance } from '#domain/cluster/balance/copies/copy-balance.ts';
 import type { ConfigChange } from '#domain/config/schema/compare-config.ts';
 import { parseJsonText } from '#domain/config/schema/json-text.ts';
+import { isRecord } from '#lib/is-record.ts';
 import { useCopies } from '#state/cluster/use-copies.ts';
 import { useConsumers, useStreams } from '#state/cluster/use-streams.ts';
 import { useMay } from '#state/sign-in/use-person.ts';
@@ -51,13 +52,15 @@ export function nameOfCopy({ stream, from, to }: CopyBalance): string {
   return from === to || to === '' ? name : `${name} (${to})`;
 }
 
-/** The subjects that an update gives up in whole or in part, and the consumers whose filters then match none. */
+/** The sources, and the subjects or parts of them, that an update gives up, and the consumers whose filters then match none. */
 export function narrowingOf(changes: readonly ConfigChange[], { consumers, hasTransform }: Dependents) {
   const change = changes.find(({ field }) => field === 'subjects');
   const [before, after] = [subjectsIn(change?.before), subjectsIn(change?.after)];
   const matches = (filters: readonly string[], subjects: readonly string[]) =>
     filters.some((filter) => subjects.some((subject) => subjectsOverlap(filter, subject)));
+  const sources = changes.find(({ field }) => field === 'sources');
   return {
+    unsourced: [...namesIn(sources?.before).difference(namesIn(sources?.after))],
     dropped: before.filter((subject) => !after.some((kept) => isSubset(subject, kept))),
     starved: (hasTransform ? null : consumers)
       ?.filter(({ filters }) => matches(filters, before) && !matches(filters, after))
@@ -65,7 +68,15 @@ export function narrowingOf(changes: readonly ConfigChange[], { consumers, hasTr
   };
 }
 
-function subjectsIn(json: string | null | undefined): readonly string[] {
+const subjectsIn = (json: string | null | undefined) => itemsIn(json).map(String);
+const namesIn = (json: string | null | undefined) =>
+  new Set(
+    itemsIn(json)
+      .filter(isRecord)
+      .map(({ name }) => String(name)),
+  );
+
+function itemsIn(json: string | null | undefined): readonly unknown[] {
   const parsed = parseJsonText(json ?? '[]');
-  return parsed.ok && Array.isArray(parsed.value) ? parsed.value.map(String) : [];
+  return parsed.ok && Array.isArray(parsed.value) ? parsed.value : [];
 }

@@ -126,6 +126,7 @@ describe('restoring a stream', () => {
     expect(aged(59_000, 0).removes).toBeUndefined();
     expect(aged(61_000, 59_000).removes).toEqual({ atLeast: 1, atMost: 9 });
     expect(aged(62_000, 61_000, { allow_msg_ttl: true }).removes).toEqual({ atLeast: 0, atMost: 10 });
+    expect(aged(9000, 0, { max_age: 0, allow_msg_ttl: true }).removes).toEqual({ atLeast: 0, atMost: 10 });
     const all = aged(62_000, 61_000);
     expect(all.removes).toEqual({ atLeast: 10, atMost: 10 });
     expect(verdictOf(model, all, preflight(there, content)).kind).toBe('open');

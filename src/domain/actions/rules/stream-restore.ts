@@ -77,19 +77,20 @@ function copyRefusal({ config, original }: StreamRestoreCommand): 'unknownSettin
   return isRefused ? 'unknownSetting' : null;
 }
 
-/** Restored messages keep their times, so `max_age` removes those that have grown too old since they were stored. */
+/** Restored messages keep their times, so `max_age` and their own TTLs remove those that have grown too old. */
 export function expiredIn({ config, state, holding }: StreamRestoreCommand, now: LocalMs): Removal | undefined {
   const settings = readRequestedConfig(config, readStreamConfig).reading?.config;
   const parsed = parseJsonText(state);
   const times = parsed.ok ? plain(parsed.value) : null;
-  if (settings === undefined || settings.maxAge === 0 || !isRecord(times)) return undefined;
+  if (settings === undefined || holding.messages === 0) return undefined;
+  // A TTL of its own may remove any message, or exempt it.
+  if (settings.allowMsgTtl) return asRemoval(between(0, holding.messages));
+  if (settings.maxAge === 0 || !isRecord(times)) return undefined;
   const cutoff = now - approximate(settings.maxAge) / millisecond;
   const isExpired = (time: unknown) => typeof time === 'string' && Date.parse(time) <= cutoff;
-  if (holding.messages === 0 || !isExpired(times['first_ts'])) return undefined;
+  if (!isExpired(times['first_ts'])) return undefined;
   const isAll = isExpired(times['last_ts']);
   const atMost = isAll ? holding.messages : subtract(holding.messages, 1);
-  // A message with a TTL of its own may be exempt.
-  if (settings.allowMsgTtl) return asRemoval(between(0, atMost));
   return asRemoval(between(isAll ? atMost : 1, atMost));
 }
 

@@ -44,7 +44,7 @@ function spellings(character: string, matchCase: boolean): string {
     .flatMap((units) => [units, units.map((unit) => unit.toUpperCase())])
     .map((units) => `\\u${units.join('\\u')}`);
   const short = character === '/' ? '\\/' : JSON.stringify(character).slice(1, -1);
-  return `(?:${[...new Set([...escapes, short, character])].map(RegExp.escape).join('|')})`;
+  return `(?:${[...new Set([...escapes, short, character])].map((one) => RegExp.escape(one)).join('|')})`;
 }
 
 function excerptOf(text: string, start: number, end: number): Excerpt {

@@ -10,7 +10,7 @@ export default {
   why: {
     streamUpdate: 'The new settings also apply to the messages that are already stored.',
     streamRestore:
-      'They are older than the stream’s max_age, so the servers remove them as soon as they are restored. The backup file keeps them.',
+      'The servers remove what is older than max_age or its own TTL as soon as it is restored. The backup file keeps it.',
     streamCancelMove:
       'Before nats-server 2.15, a stream’s consumers move apart from it, so its old replica can delete messages that they still need. Cancelling keeps that replica and discards the new one. Compare their message counts on the stream’s page first.',
     consumerCreate:

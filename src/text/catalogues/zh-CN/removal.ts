@@ -6,7 +6,7 @@ export default {
   rising: '该数量正在增加，确认时可能更多。',
   why: {
     streamUpdate: '新设置同样适用于已存储的消息。',
-    streamRestore: '这些消息已超过该流的 max_age，恢复后会立即被服务器移除。备份文件中仍保留这些消息。',
+    streamRestore: '超过 max_age 或自身 TTL 的消息，恢复后会立即被服务器移除。备份文件中仍保留这些消息。',
     streamCancelMove:
       '在 nats-server 2.15 之前，流的消费者与流分开迁移，因此旧副本可能删除它们仍需要的消息。取消操作会保留该副本并丢弃新副本。请先在流的页面比较它们的消息数。',
     consumerCreate: '此流的保留策略为“兴趣”，且尚无消费者。此后它只保留此消费者需要的消息。',
