@@ -32,7 +32,7 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
   const saveDialog = async (name: string, action: string) => {
     await goTo(page, pages.stream[0]);
     await chooseAction(page, action);
-    await expect(dialog.locator('table, [data-tone]').first()).toBeVisible(settled);
+    await expect(dialog.getByTestId('plan-answer')).toBeVisible(settled);
     await save(name);
     await page.keyboard.press('Escape');
   };
@@ -76,7 +76,7 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
 
     await goTo(page, 'meta');
     const removal = await openRemoval(page, { needsServer: true });
-    await expect(removal.getByRole('rowheader').first()).toHaveText('Lost', settled);
+    await expect(removal.getByTestId('lost-streams')).toContainText('DLQ', settled);
     await save('down-remove-server');
     await expect(removal.getByLabel('Confirmation')).toBeInViewport({ ratio: 1 });
 
@@ -84,7 +84,7 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
     await world.cluster.add(`${realisticName}-${realisticServers.length}`);
     await goTo(page, pages.stream[0]);
     await chooseAction(page, 'Remove peer…');
-    await expect(dialog.getByRole('table')).toBeVisible(settled);
+    await expect(dialog.getByTestId('plan-questions')).toBeVisible(settled);
     await save('spare-remove-peer');
   } finally {
     await stopServices();

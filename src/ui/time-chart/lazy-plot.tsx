@@ -68,7 +68,8 @@ export function LazyPlot({ lane, axis, hasTimes, isHeldBack = false, className, 
         ))}
         {children}
       </div>
-      <div className="absolute inset-0 flex">{drawn && <drawn.Plot {...drawn.props} />}</div>
+      {/* Out of view, it keeps the width at which it was last drawn. */}
+      <div className="absolute inset-0 flex overflow-hidden">{drawn && <drawn.Plot {...drawn.props} />}</div>
     </div>
   );
 }
