@@ -12,6 +12,7 @@ test('the maintenance of a server', async ({ page }) => {
     await expect(verdict(page)).toHaveAttribute('data-state', 'prepare', { timeout: 60_000 });
     await saveInBothThemes(page, 'maintenance-prepare');
     await proceedTo(page, 'safe');
+    await verdict(page).blur();
     await saveInBothThemes(page, 'maintenance-safe');
     await page.setViewportSize({ width: 390, height: 1400 });
     await saveInBothThemes(page, 'maintenance-phone');

@@ -38,7 +38,7 @@ export function Page({ title, lead, actions, fill = false, tabs, children }: Pag
         {hasTabs ? (
           <>
             <header className="flex shrink-0 flex-wrap justify-between gap-x-6 shadow-[inset_0_-1px_var(--line)] @4xl:grid @4xl:grid-cols-[fit-content(30%)_minmax(0,1fr)_auto]">
-              <div className="flex min-h-13 min-w-0 items-center *:min-w-0 @max-4xl:py-2">{heading}</div>
+              <div className="flex min-h-13 min-w-0 items-center py-1.5 *:min-w-0">{heading}</div>
               <div className="flex min-w-0 basis-full *:min-w-0 *:flex-1 @max-4xl:order-last">{tabs}</div>
               <div className="flex flex-wrap items-center gap-2">
                 {tools}

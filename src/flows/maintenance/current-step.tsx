@@ -42,7 +42,12 @@ export function CurrentStep({ state, name, choices }: CurrentStepProps) {
     </div>
   );
   return (
-    <section data-testid="maintenance-verdict" data-state={heading} data-server={name}>
+    <section
+      data-testid="maintenance-verdict"
+      data-state={heading}
+      data-server={name}
+      className="focus-visible:outline-offset-8"
+    >
       <PlanLayout
         text={null}
         answer={<PlanAnswer isVerdict tone={headingTone} title={title} more={sentences} />}

@@ -71,7 +71,7 @@ export function PlanLayout(props: PlanLayoutProps) {
 export function PlanButtons({ children }: { readonly children: ReactNode }) {
   if (use(FooterSlot) !== undefined) return <InFooter>{children}</InFooter>;
   return (
-    <div className="sticky bottom-0 z-10 flex flex-wrap items-center gap-2 border-t border-line bg-canvas py-2 empty:hidden">
+    <div className="bleed sticky bottom-0 z-10 flex flex-wrap items-center gap-2 border-t border-line bg-canvas px-3 py-2 wrap-break-word empty:hidden">
       {children}
     </div>
   );

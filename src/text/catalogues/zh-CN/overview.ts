@@ -15,7 +15,7 @@ export default {
     cpu: 'CPU {{percent}}%',
     stored_other: '{{messages}} 条消息',
     peak: '峰值 {{rate}}/s',
-    of: '{{unit}}，共 {{limit}}',
+    of: '{{unit}} / {{limit}}',
   },
   picture: {
     view: '服务器的显示方式',
