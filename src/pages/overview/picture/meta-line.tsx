@@ -23,7 +23,10 @@ export function MetaLine({ meta }: { readonly meta: MetaGroup }) {
   return (
     <div className="flex items-start gap-3 px-1">
       <div className="flex min-w-0 flex-1 flex-wrap items-center justify-between gap-x-3">
-        <a href={paths.meta(key)} className="flex min-h-6 flex-wrap items-center gap-x-3 text-text-2 hover:underline">
+        <a
+          href={paths.meta(key)}
+          className="flex min-h-6 flex-wrap items-center gap-x-3 text-text-2 *:justify-start hover:underline"
+        >
           {joinFacts([t('meta:title'), literal(meta.domain)])}
           <MetaLeader meta={meta} />
         </a>
