@@ -100,11 +100,15 @@ test('a tenant’s trace names nothing of another account', async () => {
   expect(shown).not.toMatch(/ORDERS|LEDGER|bookkeeping|shop\.sales|tax/);
 });
 
-test('a trace is refused while a leaf node on 2.10 is connected', async ({ page }) => {
+test('a trace ends before a leaf node on 2.10, which gets nothing', async ({ page }) => {
   await openService(page);
-  const leaf = await startOldLeaf(world.cluster, 'old-till');
+  const leaf = await startOldLeaf(world.cluster, 'old-till', 'sales.>');
   afterServices(leaf.stop);
-  await trace(page, 'till.eu');
-  await expect(page.getByTestId('doubtful-servers')).toHaveText('old-till has not reported its version or its links.');
+  await expect(async () => {
+    await trace(page, 'till.eu');
+    const step = page.getByTestId('trace-step').filter({ hasText: 'old-till' });
+    await expect(step).toContainText('remote does not support message tracing', { timeout: 4000 });
+  }).toPass({ timeout: 30_000 });
+  expect(await leaf.received()).toBe(0);
   await expectNothingArrived();
 });

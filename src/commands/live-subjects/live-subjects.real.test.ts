@@ -1,6 +1,6 @@
 import '#testing/engine/websocket.ts';
 import { AckPolicy, createInbox, headers, type NatsConnection } from 'nats.ws';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
 import { isAtLeast } from '#scripts/cluster/version.ts';
 import { connectAs } from '#scripts/demo/client.ts';
@@ -153,12 +153,28 @@ describeLines('2.10')('live subjects on nats-server %s', (line) => {
     await outside.flush();
     const outcome = await client.value('trace', { account, subject: 'log.a' });
     expect(outcome.kind === 'traced' ? traceTree(outcome.reports) : outcome).toMatchObject(
-      isAtLeast(cluster.version, 2, 11)
-        ? { isWhole: true, streams: 1, subscribers: 1 }
-        : { kind: 'refused', servers: [{ name: 'hub', version: cluster.version }] },
+      isAtLeast(cluster.version, 2, 11) ? { isWhole: true, streams: 1, subscribers: 1 } : { kind: 'refused' },
     );
     expect([await stored(), reader.getReceived()]).toEqual([0, 0]);
     const kind = outcome.kind === 'traced' ? 'verified' : 'failed';
     expect((await auditOf('trace')).at(-1)).toMatchObject({ account, item: 'log.a', outcome: { kind } });
+  });
+
+  it('an ordinary user can trace too', async () => {
+    const page = startTestPage({ commands: () => Promise.resolve(createCommands) });
+    onTestFinished(() => page.close());
+    await page.call('connect', {
+      urls: cluster.servers.map(({ wsUrl }) => wsUrl),
+      credentials: { kind: 'password', ...cluster.logins.app },
+      inboxPrefix: null,
+      accountPrefix: '{account}.$JS.API',
+    });
+    const [stream] = await page.watch('streams').until((rows) => rows.length > 0, 'the streams');
+    const own = await clientPage(page, 'APP', null);
+    const outcome = await own.value('trace', { account: stream!.account, subject: 'log.a' });
+    expect(outcome.kind === 'traced' ? traceTree(outcome.reports) : outcome).toMatchObject(
+      isAtLeast(cluster.version, 2, 11) ? { isWhole: true, streams: 1 } : { kind: 'refused' },
+    );
+    expect(await stored()).toBe(0);
   });
 });

@@ -1,5 +1,6 @@
 import type { QueryingPage } from '#domain/account/querying-page.ts';
 import type { DurationMs } from '#domain/base/time.ts';
+import { hasFeature } from '#domain/base/version.ts';
 import {
   isWholeTrace,
   tenantTrace,
@@ -7,13 +8,11 @@ import {
   type TraceOutcome,
   type TraceReport,
 } from '#domain/live-subjects/trace.ts';
-import { doubtfulServers } from '#domain/live-subjects/trace-versions.ts';
 import type { Queried } from '#collect/jetstream/client.ts';
 import { err, ok } from '#lib/result.ts';
 import { traceReport } from '#wire/ops/trace-report.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { admit, nothingToCheck } from '#commands/interlock/interlock.ts';
-import { readLinks } from './read-links.ts';
 import { destinationOf, sendAndListen } from './send.ts';
 
 /** How long missing reports are awaited (ms). */
@@ -29,19 +28,14 @@ export async function trace(
 ): Queried<TraceOutcome> {
   const destination = await destinationOf(deps, { ...args, headers: [] }, signal);
   if (!destination.ok) return destination;
-  if (deps.level === 'account') return ok({ kind: 'refused', servers: [] });
   const { transport } = destination.value;
   const admitted = await admit(deps, [], nothingToCheck);
   if (!admitted.ok) return admitted;
-  const links = await readLinks(
-    deps,
-    (lists) => !transport.server || doubtfulServers(transport.server, lists).length === 0,
-  );
   // Nothing is awaited from here to the sending, so it is this server that gets the message.
   if (transport.server === null) return err({ kind: 'notLive' });
-  const servers = doubtfulServers(transport.server, links);
-  const isTenant = service?.tenant !== undefined;
-  if (servers.length > 0) return ok({ kind: 'refused', servers: isTenant ? [] : servers });
+  // An older server would deliver it. A newer one passes it on to no older one, and reports that.
+  // https://github.com/nats-io/nats-server/blob/v2.15.4/server/client.go#L3956-L3970
+  if (!hasFeature(transport.server.version, 'traces')) return ok({ kind: 'refused' });
   const reports: TraceReport[] = [];
   const sent = await sendAndListen(deps, admitted.value.sender, destination.value, {
     message: (inbox) => ({
@@ -60,7 +54,7 @@ export async function trace(
     },
   });
   if (!sent.ok) return sent;
-  if (!isTenant) return ok({ kind: 'traced', reports });
+  if (service?.tenant === undefined) return ok({ kind: 'traced', reports });
   const ownStreams = [...(deps.model()?.streams.values() ?? [])].map(({ name }) => name);
   return ok({ kind: 'traced', reports: tenantTrace(reports, args.account, ownStreams) });
 }

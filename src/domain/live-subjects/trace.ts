@@ -37,16 +37,10 @@ export interface TraceReport {
   readonly events: readonly TraceEvent[];
 }
 
-/** A server that may not know traces. `version`: `null` if it is unknown. */
-export interface DoubtfulServer {
-  readonly name: string;
-  readonly version: string | null;
-}
-
 export type TraceOutcome =
   | { readonly kind: 'traced'; readonly reports: readonly TraceReport[] }
-  /** Nothing was sent. Without servers: the asker cannot see them. */
-  | { readonly kind: 'refused'; readonly servers: readonly DoubtfulServer[] };
+  /** Nothing was sent, because the server that would get it is too old for traces. */
+  | { readonly kind: 'refused' };
 
 /** Whether the message has gone on to another server, which owes a report. */
 export const isSentOn = ({ hop, error }: TraceEvent) => hop !== '' && error === '';

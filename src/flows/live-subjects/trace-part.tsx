@@ -1,9 +1,5 @@
 import { useState, type SubmitEvent } from 'react';
-import type { DoubtfulServer } from '#domain/live-subjects/trace.ts';
 import { useRunAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
-import { useLevel } from '#state/sign-in/use-level.ts';
-import { literal } from '#text/literal.ts';
-import { fullName } from '#text/name-label.ts';
 import { Button } from '#ui/button.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
@@ -11,8 +7,6 @@ import { currentTime } from '#ui/use-now.ts';
 import { describeQueryFailure } from '#flows/account/failure-text.ts';
 import { TargetFields, targetRefusal, type SubjectTarget } from './target-fields.tsx';
 import { TraceDrawing } from './trace-drawing.tsx';
-
-const maxServersNamed = 10;
 
 interface Traced {
   readonly subject: string;
@@ -61,30 +55,11 @@ function Outcome({ subject, at, result }: Traced) {
       </Notice>
     );
   }
-  if (result.value.kind === 'refused') return <Refusal servers={result.value.servers} />;
+  if (result.value.kind === 'refused')
+    return (
+      <Notice tone="warn" announce title={t('live-subjects:trace.refused')}>
+        {t('live-subjects:trace.refusedBody')}
+      </Notice>
+    );
   return <TraceDrawing subject={subject} at={at} reports={result.value.reports} />;
-}
-
-function Refusal({ servers }: { readonly servers: readonly DoubtfulServer[] }) {
-  const { t } = useTranslation();
-  const isBlind = useLevel() === 'account' && servers.length === 0;
-  return (
-    <Notice tone="warn" announce title={t('live-subjects:trace.refused')}>
-      <p>{t(isBlind ? 'live-subjects:trace.refusedBlind' : 'live-subjects:trace.refusedBody')}</p>
-      <ul data-testid="doubtful-servers" className="list-inside list-disc wrap-anywhere">
-        {servers.slice(0, maxServersNamed).map(({ name, version }) => (
-          <li key={name}>
-            {version !== null
-              ? t('live-subjects:trace.old', { server: fullName(name), version: literal(version) })
-              : name === ''
-                ? t('live-subjects:trace.unnamed')
-                : t('live-subjects:trace.unknown', { server: fullName(name) })}
-          </li>
-        ))}
-        {servers.length > maxServersNamed && (
-          <li>{t('incidents:more', { count: servers.length - maxServersNamed })}</li>
-        )}
-      </ul>
-    </Notice>
-  );
 }

@@ -99,14 +99,8 @@ export default {
     tracing: 'Tracing…',
     deniedBody:
       'The user must be allowed to publish to the subject. Newer servers also require that for its own inbox, to which they send their reports.',
-    refused: 'Nothing was sent: a server on the way could be older than 2.11',
-    refusedBody:
-      'Such a server would take the trace for an ordinary message. Every connected server must run 2.11 or later, and must report its version to the system account.',
-    refusedBlind:
-      'Such a server would take the trace for an ordinary message. With an ordinary user alone, Conclave cannot see all servers and their versions. It needs a system user or the monitoring ports for that.',
-    old: '{{server}} runs version {{version}}.',
-    unknown: '{{server}} has not reported its version or its links.',
-    unnamed: 'A connected server has reported neither its name nor its version.',
+    refused: 'Nothing was sent: the server that Conclave is connected to is older than 2.11',
+    refusedBody: 'It would take the trace for an ordinary message. Connect to a newer server.',
     title: 'The way of {{subject}}',
     arrives: 'The message would arrive',
     unheard: 'No stream or subscriber would get the message',
