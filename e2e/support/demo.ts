@@ -4,7 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { connect } from 'nats.ws';
+import type { Login } from '#scripts/cluster/accounts.ts';
 import { endLeftOvers } from '#scripts/cluster/guardian.ts';
+import { askUntilAnswered } from '#scripts/demo/ask.ts';
 import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { root } from '#scripts/setup/run.ts';
@@ -49,6 +52,26 @@ export const test = base.extend<{ demo: Demo }>({
 
 export const addressAfter = (label: string, output: string) =>
   new RegExp(`^${label}: (\\S+)$`, 'm').exec(output)?.[1] ?? '';
+
+/** What the demo gives its page. */
+export async function demoCredentials(output: string) {
+  const { origin, hash } = new URL(addressAfter('Conclave is ready', output));
+  const reply = await fetch(`${origin}/demo/credentials`, {
+    method: 'POST',
+    headers: { Origin: origin, 'Content-Type': 'application/json' },
+    body: JSON.stringify({ code: hash.replace('#demo=', '') }),
+  });
+  return (await reply.json()) as { urls: string[]; logins: { admin: Login }; accounts: [orders: Login, app: Login] };
+}
+
+/** Has the shop give up a payment after its first delivery, and not after two and a half minutes. */
+export async function hastenPayments(output: string) {
+  const { urls, accounts } = await demoCredentials(output);
+  const client = await connect({ servers: urls, user: accounts[0].user, pass: accounts[0].password });
+  const { consumers } = await client.jetstreamManager({ checkAPI: false });
+  const edit = () => consumers.update('PAYMENTS', 'charging', { max_deliver: 1 });
+  await askUntilAnswered('the edit of the consumer', edit).finally(() => client.close());
+}
 
 export const verdictOf = (page: Page) => page.getByTestId('overview-sentence');
 

@@ -159,6 +159,11 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     accounts: request('accounts', null, account),
     'query:consumerDetail': query('consumerDetail', { consumer }),
     listFailures: request('listFailures', { filter, groupBy: null, offset: 0 }, 'total'),
+    messageFates: request(
+      'messageFates',
+      { messages: [{ stream, seq: 1, subject, time: 0 }], isFailedOnly: false },
+      'fates',
+    ),
     previewFailures: request('previewFailures', [{ account, id: 1 }], 'problem: null'),
     dismissFailures: request('dismissFailures', { filter, only: null, until: 0, isDismissed: true }, '0'),
     readSchemas: request('readSchemas', account, 'revision: 0'),

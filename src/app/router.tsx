@@ -91,6 +91,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/failed', () => <pages.FailuresPage />),
     at('/c/$cluster/expected', aboutCluster(pages.ExpectedPage, { isForAccount: true })),
     at('/c/$cluster/streams', () => <pages.StreamsPage />),
+    at('/c/$cluster/search', () => flow('MessageSearch', {})),
     at('/c/$cluster/subject', () => flow('LiveSubjects', {})),
     at(ofStream, StreamOverview),
     ...streamTabs

@@ -102,6 +102,8 @@ export interface Flows {
   readonly ConsumerFetchScreen?: ComponentType<{ readonly consumer: ConsumerKey }>;
   /** A stream's content, for users who may query its account. */
   readonly StreamMessages?: ComponentType<{ readonly stream: StreamKey }>;
+  /** Searches all streams of an account. */
+  readonly MessageSearch?: ComponentType;
   readonly StreamSubjects?: ComponentType<{ readonly stream: StreamKey }>;
   /** Actions that affect all servers together. */
   readonly BalanceActions?: ComponentType;
@@ -175,6 +177,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   KeyValueBucket: asks('query:keyHistory'),
   ObjectStore: asks('query:objectList'),
   StreamMessages: asks('query:message'),
+  MessageSearch: asks('query:messageSearch'),
   StreamSubjects: asks('query:subjects'),
   RestoreStream: runs('streamRestore'),
   UnfinishedRestores: runs('streamRestore'),

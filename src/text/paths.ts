@@ -60,6 +60,7 @@ export const paths = {
   rollingRestart: (cluster: string, search?: Search) => place(cluster, ['rolling-restart'], search),
   lag: (cluster: string, search?: Search) => place(cluster, ['lag'], search),
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),
+  search: (cluster: string, search?: Search) => place(cluster, ['search'], search),
   liveSubject: (cluster: string, search?: Search) => place(cluster, ['subject'], search),
   expected: (cluster: string, search?: Search) => place(cluster, ['expected'], search),
   consumers: (cluster: string, search?: Search) => place(cluster, ['consumers'], search),

@@ -35,18 +35,21 @@ export function newOrder(): Order {
 }
 
 /**
- * The id lets the stream discard what a worker publishes again after a redelivery. The messages of one order share a
- * trace.
+ * The id lets the stream discard what a worker publishes again after a redelivery. An order may be placed again with
+ * another voucher. The messages of one order share a trace.
  */
 export function announce(
   connection: NatsConnection,
   subject: string,
-  body: { orderId: string } & Record<string, unknown>,
+  body: { orderId: string; voucher?: string } & Record<string, unknown>,
   cause?: JsMsg,
 ): Promise<PubAck> {
   const hex = (bytes: number) => randomBytes(bytes).toString('hex');
   const trace = cause?.headers?.get('traceparent').split('-')[1] ?? hex(16);
-  const fields = { 'Nats-Msg-Id': `${body.orderId}:${subject}`, traceparent: `00-${trace}-${hex(8)}-01` };
+  const fields = {
+    'Nats-Msg-Id': `${body.voucher ?? body.orderId}:${subject}`,
+    traceparent: `00-${trace}-${hex(8)}-01`,
+  };
   return publishJson(connection, subject, { ...body, at: new Date() }, fields);
 }
 

@@ -67,6 +67,7 @@ const flows: Required<Flows> = {
   KeyValueBucket: screen(async () => (await import('#flows/buckets/keys-screen.tsx')).KeysScreen),
   LiveSubjects: screen(async () => (await import('#flows/live-subjects/live-subjects-screen.tsx')).LiveSubjectsScreen),
   MaintenanceScreen: screen(async () => (await import('#flows/maintenance/maintenance-page.tsx')).MaintenancePage),
+  MessageSearch: screen(async () => (await import('#flows/messages/account/search-screen.tsx')).SearchScreen),
   ObjectStore: screen(async () => (await import('#flows/buckets/objects-screen.tsx')).ObjectsScreen),
   StreamMessages: screen(async () => (await import('#flows/messages/messages-page.tsx')).MessagesPage),
   StreamPublish: screen(async () => (await import('#flows/publishing/publish-screen.tsx')).PublishScreen),

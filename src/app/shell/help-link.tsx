@@ -29,6 +29,7 @@ const sections: Readonly<Record<ScreenName, ManualSection | null>> = {
   replace: 'replace',
   'rolling-restart': 'maintenance',
   restore: 'restore',
+  search: 'messages',
   subject: 'liveSubjects',
   access: 'access',
   messages: 'messages',

@@ -26,6 +26,8 @@ export interface PaletteEntry {
   readonly leaves?: true;
   /** It opens beside the console. */
   readonly isManual?: true;
+  /** Hands its page what must not be in an address. */
+  readonly onChoose?: () => void;
 }
 
 /** An action on entries of one kind. Choosing it opens its plan or its form, and sends nothing. */

@@ -22,6 +22,11 @@ describe('the command palette', () => {
   it('ranks the very name first, then names that start with the query', () => {
     expect(found('orders')).toEqual(['ORDERS', 'ORDERS_2', 'KV_orders']);
   });
+  it('offers a search of the messages only for what names nothing', () => {
+    const last = (query: string) =>
+      searchPalette({ ...index, searches: [entry('search')] }, query, '#/', 10).shown.at(-1);
+    expect([last('order-4711')?.text, last('orders_2')?.text]).toEqual(['search', 'ORDERS_2']);
+  });
   it('also finds a stream by its account', () => {
     expect(found('shop orders')).toEqual(['ORDERS_2']);
   });

@@ -10,6 +10,8 @@ export interface PaletteIndex {
   readonly subject?: PaletteEntry | null;
   /** What can be done with that subject. They follow it, and have room too. */
   readonly tools?: readonly PaletteEntry[];
+  /** Searches of the messages for the query, if it names nothing. */
+  readonly searches?: readonly PaletteEntry[];
   /** Sections of the manual. They end the list, unless a name begins with the query. */
   readonly manual?: readonly PaletteEntry[];
 }
@@ -22,15 +24,13 @@ const namesAction = /^(?:.{3}|\p{Script=Han})/u;
  * address of the current page, whose actions come first.
  */
 export function searchPalette(
-  { entries, actions, unlisted = 0, subject, tools = [], manual = [] }: PaletteIndex,
+  { entries, actions, unlisted = 0, subject, tools = [], searches = [], manual = [] }: PaletteIndex,
   query: string,
   here: string,
   maxResults: number,
 ): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
   const words = wordsOf(query);
   const named = ranked(entries, words);
-  const last = [...(subject ? [subject] : []), ...tools, ...(named.some(({ rank }) => rank < 2) ? [] : manual)];
-  const room = maxResults - last.length;
   const offered = actions
     .flatMap((action) => {
       const rest = wordsBeside(`${action.label} ${action.words ?? ''}`, words);
@@ -38,6 +38,13 @@ export function searchPalette(
     })
     .map((match) => ({ ...match, distance: isAt(here, match.entry.href) ? -match.entry.href.length : 0 }))
     .toSorted((a, b) => a.rank - b.rank || a.distance - b.distance);
+  const last = [
+    ...(subject ? [subject] : []),
+    ...tools,
+    ...(named.length + offered.length + unlisted === 0 ? searches : []),
+    ...(named.some(({ rank }) => rank < 2) ? [] : manual),
+  ];
+  const room = maxResults - last.length;
   const shown = [
     ...named.slice(0, room).map(({ entry }) => entry),
     ...offered.slice(0, Math.max(room - named.length, 0)).map(({ entry, index, action }) => ({

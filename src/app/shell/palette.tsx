@@ -38,6 +38,7 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const go = (entry: PaletteEntry | undefined) => {
     if (entry === undefined) return;
     onClose();
+    entry.onChoose?.();
     if (entry.isManual) open(entry.href, '_blank', 'noopener');
     else if (entry.leaves) void leaveFor(entry.href);
     else location.assign(entry.href);

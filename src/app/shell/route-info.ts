@@ -32,6 +32,7 @@ type SubScreen =
   | 'replace'
   | 'rolling-restart'
   | 'restore'
+  | 'search'
   | 'subject'
   | 'access'
   | (typeof streamParts)[number]
@@ -50,6 +51,7 @@ export function parseRoute(pathname: string): RouteInfo {
       // The new asset does not exist yet, so the screen goes under the list that will contain it.
       return { cluster, screen: oneOf(bucketScreens, first) ?? 'streams', rest: [], part: 'create' };
     case 'restore':
+    case 'search':
     case 'subject':
       return { cluster, screen: 'streams', rest: [], part: screen };
     case 'access':

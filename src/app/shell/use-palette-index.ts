@@ -34,6 +34,7 @@ import {
   type PaletteAction,
   type PaletteEntry,
 } from './palette-entries.ts';
+import { messageSearchEntries } from './palette-messages.ts';
 import type { PaletteIndex } from './palette-search.ts';
 import { subjectToolEntries, toolEntries } from './palette-tools.ts';
 import { useManualEntries } from './use-manual-entries.ts';
@@ -138,10 +139,14 @@ export function usePaletteIndex(
   const route = useSubjectRoute(query, streams.rows);
   const isPartial = streams.isReading || row?.summary.unseenAccounts.length !== 0;
   const manual = useManualEntries(query);
+  const maySearch = flows.MessageSearch !== undefined;
   return useMemo(() => {
     const subject = route && subjectEntry(t, cluster, route, isPartial || route.isReading);
-    return { ...index, unlisted, isReading, subject, manual, tools: subjectToolEntries(t, cluster, tools, query) };
-  }, [t, cluster, index, unlisted, isReading, route, isPartial, tools, query, manual]);
+    // Enter must not start a search for the name of a consumer that is about to be listed.
+    const searches = maySearch && !isReading ? messageSearchEntries(t, cluster, accounts ?? [], query) : [];
+    const ofSubject = subjectToolEntries(t, cluster, tools, query);
+    return { ...index, unlisted, isReading, subject, manual, searches, tools: ofSubject };
+  }, [t, cluster, index, unlisted, isReading, route, isPartial, tools, query, manual, maySearch, accounts]);
 }
 
 const noCandidates = { rows: [], more: 0, query: null, among: 0 };
@@ -195,6 +200,7 @@ function creations(t: Translate, cluster: string, flows: Flows): readonly Palett
     [flows.CreateStream, 'streams:create', paths.createStream(cluster)],
     [flows.CreateBucket, 'bucket-list:keyValue.create', paths.createBucket(cluster, 'keyValue')],
     [flows.CreateBucket, 'bucket-list:objects.create', paths.createBucket(cluster, 'objects')],
+    [flows.MessageSearch, 'shell:nav.search', paths.search(cluster)],
     [flows.RestoreStream, 'streams:restore', paths.restore(cluster)],
     [flows.MaintenanceScreen, 'maintenance:restart.link', paths.rollingRestart(cluster)],
     [flows.FleetActions, 'spread:open', paths.servers(cluster, { open: 'spread' })],

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { failureStates } from '#domain/cluster/model/failure-state.ts';
+import type { FateSubject, MessageFates } from '#domain/failures/fate.ts';
 import type { KeepLimits, KeepOutcome } from '#domain/failures/keep-stream.ts';
 import {
   failureGroupings,
@@ -32,6 +33,7 @@ import {
   count,
   list,
   localTime,
+  serverTime,
   shape,
   stream,
   text,
@@ -95,6 +97,12 @@ const request = {
   }),
 };
 
+export interface FatesQuery {
+  readonly messages: readonly FateSubject[];
+  /** Lists only the consumers that have failed a message. Without this, only one message may be asked about. */
+  readonly isFailedOnly: boolean;
+}
+
 export const failuresContract = {
   /** Without the right to read messages, it can neither search them nor tell them apart by subject or reason. */
   listFailures: operation({
@@ -108,6 +116,20 @@ export const failuresContract = {
       offset: upTo(Number.MAX_SAFE_INTEGER),
     }),
     value: typed<FailureListing>(),
+    audit: 'readsOnly',
+  }),
+  /** What has become of each message at each consumer of its stream. */
+  messageFates: operation({
+    access: reading,
+    args: limited(
+      shape<FatesQuery>({
+        messages: list(shape<FateSubject>({ stream, seq: count, subject: text, time: serverTime }), maxMatches),
+        isFailedOnly: v.boolean(),
+      }),
+      (_, { messages, isFailedOnly }) => isFailedOnly || messages.length === 1,
+      'malformed',
+    ),
+    value: typed<readonly MessageFates[]>(),
     audit: 'readsOnly',
   }),
   previewFailures: operation({

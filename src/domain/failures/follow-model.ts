@@ -31,7 +31,7 @@ export function followModel(ledger: FailureLedger, model: ClusterModel, listenin
       const outcome = outcomeOfCopy(model, failure, attempt, listeningSince(failure.account));
       if (outcome !== 'stored') ledger.change(failure, { attempt: { ...attempt, outcome } });
     }
-    if (hasExpired(failure, model.now)) ledger.drop(failure);
+    if (hasExpired(failure, model.now)) ledger.forget(failure);
   }
 }
 

@@ -49,6 +49,8 @@ export class FailureLedger {
   onFailure: (failure: TrackedMessage) => void = () => undefined;
   /** How many unsettled failures of each account were dropped for lack of room. */
   readonly overflow = new Map<AccountId, number>();
+  /** When the latest of each account's failures arrived that were dropped for their age or for lack of room. */
+  readonly forgottenUntil = new Map<AccountId, number>();
   /** When a conversion last deleted and created each stream again, with its messages. `Infinity`: it is doing so. */
   readonly convertedUntil = new Map<StreamKey, number>();
   readonly #accounts = new Map<AccountId, { lastId: number; readonly byId: Map<number, TrackedMessage> }>();
@@ -80,6 +82,16 @@ export class FailureLedger {
 
   find(consumer: ConsumerKey, sequence: Count): TrackedMessage | undefined {
     return this.#books.get(consumer)?.bySequence.get(sequence);
+  }
+
+  has(consumer: ConsumerKey): boolean {
+    return this.#books.has(consumer);
+  }
+
+  hasTerminatedAfter(consumer: ConsumerKey, sequence: Count): boolean {
+    for (const one of this.#books.get(consumer)?.bySequence.values() ?? [])
+      if (one.event === 'messageTerminated' && one.sequence > sequence) return true;
+    return false;
   }
 
   /** Whether this advisory, or a later one about the same message, has been taken. */
@@ -141,6 +153,12 @@ export class FailureLedger {
     if (bySequence?.size === 0) this.#books.delete(message.consumer);
   }
 
+  /** Drops a failure that did happen, so that its absence proves nothing. */
+  forget(message: TrackedMessage): void {
+    this.forgottenUntil.set(message.account, Math.max(message.at, this.forgottenUntil.get(message.account) ?? 0));
+    this.drop(message);
+  }
+
   /** Puts the messages of an earlier run of the service before the failures that this run has seen. */
   restore(earlier: Iterable<SavedMessage>): void {
     const { failures: own, journal } = this;
@@ -166,7 +184,7 @@ export class FailureLedger {
     const ofConsumers = surplusConsumersOf(this.#books).flatMap(({ bySequence }) => [...new Set(bySequence.values())]);
     for (const one of ofConsumers.length > 0 ? ofConsumers : surplusOf(this.#failures)) {
       if (!isSettled(one.state)) this.overflow.set(one.account, (this.overflow.get(one.account) ?? 0) + 1);
-      this.drop(one);
+      this.forget(one);
     }
   }
 

@@ -56,7 +56,7 @@ export function AccountQueryErrorNotice({
 const streamNotFound = 10059;
 
 /** Returns one sentence, without the server's own message. */
-function describeQueryError(t: Translate, problem: AccountQueryError | OpError): string {
+export function describeQueryError(t: Translate, problem: AccountQueryError | OpError): string {
   if ('code' in problem && !('kind' in problem))
     return describeServiceRefusal(t, problem) ?? t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });

@@ -1,20 +1,19 @@
 import { clsx } from 'clsx';
 import { useId, useState, type KeyboardEvent } from 'react';
-import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
+import type { AccountId } from '#domain/base/ids.ts';
 import { maxSearchTextLength } from '#domain/messages/reading/message-search.ts';
-import { useStream } from '#state/cluster/use-streams.ts';
 import { useSchemas } from '#state/messages/use-schemas.ts';
 import { formatCount } from '#text/format.ts';
 import { literal, shorten } from '#text/literal.ts';
 import { formatMoment } from '#text/locale.ts';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { currentTime } from '#ui/use-now.ts';
-import { filtersFor, type Filter, type RefusedField } from './filters.ts';
+import { filtersFor, type Filter, type FilterContext, type RefusedField } from './filters.ts';
 import { positionOf, type RangeSide } from './position.ts';
 import { SearchBox } from './search-box.tsx';
 
-interface FilterBarProps {
-  readonly stream: StreamKey;
+interface FilterBarProps extends Pick<FilterContext, 'subjects' | 'held'> {
+  readonly account: AccountId;
   readonly filters: readonly Filter[];
   /** The end that a sequence or a date most likely means. */
   readonly start: RangeSide;
@@ -24,18 +23,16 @@ interface FilterBarProps {
 }
 
 /** One field for subject, text, field and range. It offers each meaning of what is typed, and Enter takes the likeliest. */
-export function FilterBar({ stream, filters, start, onFilter, onRemove }: FilterBarProps) {
+export function FilterBar({ account, subjects, held, filters, start, onFilter, onRemove }: FilterBarProps) {
   const { t } = useTranslation();
   const id = useId();
-  const model = useStream(stream);
-  const schemas = useSchemas(streamPlace(stream).account);
+  const schemas = useSchemas(account);
   const [text, setText] = useState('');
   /** The label of the option that the user has moved to, or of the chip that is edited. */
   const [wanted, setWanted] = useState<string | null>(null);
   const [hasFocus, setFocus] = useState(false);
   const subject = filters.find(({ kind }) => kind === 'subject')?.text ?? '';
-  const known = { subjects: model?.config?.subjects ?? [], held: model?.state ?? null };
-  const options = hasFocus ? filtersFor(text, { ...known, subject, start, schemas, now: currentTime() }) : [];
+  const options = hasFocus ? filtersFor(text, { subjects, held, subject, start, schemas, now: currentTime() }) : [];
   const active = Math.max(
     options.findIndex((option) => labelOf(t, option) === wanted),
     0,
@@ -70,7 +67,7 @@ export function FilterBar({ stream, filters, start, onFilter, onRemove }: Filter
       aria-expanded={isOpen}
       aria-controls={isOpen ? id : undefined}
       aria-activedescendant={isOpen ? `${id}-${String(active)}` : undefined}
-      placeholder={t('messages:find.hint')}
+      placeholder={t(held === 'several' ? 'messages:all.hint' : 'messages:find.hint')}
       value={text}
       onValue={type}
       onKeyDown={onKeyDown}

@@ -25,6 +25,11 @@ it.each([
   expect(filtersFor(typed, context)[0]?.kind).toBe(kind);
 });
 
+it('offers no sequence for several streams', () => {
+  const kinds = (typed: string) => filtersFor(typed, { ...context, held: 'several' }).map(({ kind }) => kind);
+  expect([kinds('400'), kinds('15m')[0]]).toEqual([['text', 'text', 'subject'], 'first']);
+});
+
 it('takes a word for a text, although a stream listens on every word', () => {
   expect(filtersFor('needle', { ...context, subjects: ['*'] }).map(({ kind }) => kind)).toEqual([
     'text',

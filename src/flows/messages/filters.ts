@@ -1,29 +1,12 @@
 import { compare, type Count } from '#domain/base/count.ts';
 import { isLiteral, isSubject, subjectsOverlap } from '#domain/base/subjects.ts';
-import type { SoughtField } from '#domain/messages/bodies/find-field.ts';
 import { soughtByNumbers, type FieldFault } from '#domain/messages/protobuf/numbered-search.ts';
 import type { AccountTypes } from '#domain/messages/protobuf/read-protobuf.ts';
 import { maxSearchTextLength } from '#domain/messages/reading/message-search.ts';
 import { ok } from '#lib/result.ts';
 import { unescaped } from '#lib/typed-text.ts';
+import type { FieldFilter, TextFilter } from '#state/messages/search-terms.ts';
 import { positionOf, type RangeSide } from './position.ts';
-
-export interface TextFilter {
-  readonly kind: 'text';
-  readonly text: string;
-  readonly matchCase: boolean;
-}
-
-export interface FieldFilter {
-  readonly kind: 'field';
-  /** As it was typed. */
-  readonly text: string;
-  readonly path: string;
-  readonly value: string;
-  /** The Protobuf type. Empty: by field numbers. `null`: JSON. */
-  readonly type: string | null;
-  readonly sought: SoughtField;
-}
 
 /** One condition on the messages that are listed. There is at most one of each kind. */
 export type Filter = TextFilter | FieldFilter | { readonly kind: 'subject' | RangeSide; readonly text: string };
@@ -39,7 +22,8 @@ export interface FilterContext {
   readonly subjects: readonly string[];
   /** The subject that is filtered for. Empty: none. */
   readonly subject: string;
-  readonly held: { readonly firstSeq: Count; readonly lastSeq: Count } | null;
+  /** `several`: streams, so that a number is no sequence. */
+  readonly held: { readonly firstSeq: Count; readonly lastSeq: Count } | 'several' | null;
   /** The end that a sequence or a date most likely means. */
   readonly start: RangeSide;
   readonly schemas: AccountTypes;
@@ -75,7 +59,7 @@ function subjectFor(typed: string, { subjects }: FilterContext): Guess {
 
 function endsFor(typed: string, { held, start, now }: FilterContext): Guess {
   const position = positionOf(typed, now);
-  if (position === null) return noGuess;
+  if (position === null || (position.kind === 'sequence' && held === 'several')) return noGuess;
   const isAge = position.kind === 'time' && position.isAge === true;
   const filters = (isAge || start === 'first' ? (['first', 'last'] as const) : (['last', 'first'] as const)).map(
     (kind) => {
@@ -84,7 +68,7 @@ function endsFor(typed: string, { held, start, now }: FilterContext): Guess {
       return { kind, text: end?.kind === 'time' && !isAge ? new Date(end.time).toISOString() : typed };
     },
   );
-  if (position.kind === 'time' || held === null) return { isLikely: true, filters };
+  if (position.kind === 'time' || held === null || held === 'several') return { isLikely: true, filters };
   return { isLikely: compare(held.firstSeq, position.seq) <= 0 && compare(position.seq, held.lastSeq) <= 0, filters };
 }
 

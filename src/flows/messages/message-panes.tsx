@@ -1,9 +1,9 @@
-import type { ReactNode, UIEvent } from 'react';
+import { useEffect, type ReactNode, type UIEvent } from 'react';
 import type { StreamFacts } from '#domain/messages/reading/messages.ts';
 import { streamPlace, type StreamKey, accountInKey } from '#domain/base/ids.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
 import { paths } from '#text/paths.ts';
-import { MessageReader } from './message-reader.tsx';
+import { MessageReader, neighbours } from './message-reader.tsx';
 import type { MessageListRow } from './message-rows.ts';
 import { MessageTable } from './message-table.tsx';
 import { sequenceOf, type MessagesSearch } from './messages-search-params.ts';
@@ -32,6 +32,11 @@ export function MessagePanes(props: MessagePanesProps) {
   const { stream, search, set, onChanged, rows, state, onEnd, onScroll, empty, children } = props;
   const cluster = useClusterKey();
   const selected = sequenceOf(search.message);
+  const { previous = null, next = null, isLast = false } = selected === null ? {} : neighbours(rows, selected);
+  // Stepping on from the list's last message needs more of them.
+  useEffect(() => {
+    if (isLast) onEnd?.();
+  }, [isLast, onEnd]);
   const href = (message: string) => paths.messages(cluster, streamPlace(stream), { ...search, message });
   const scrolled = (event: UIEvent) => {
     if (event.target instanceof HTMLElement) onScroll?.(event.target.scrollTop);
@@ -52,10 +57,9 @@ export function MessagePanes(props: MessagePanesProps) {
         <MessageReader
           stream={stream}
           seq={selected}
-          rows={rows}
+          {...{ previous, next }}
           onSelect={(seq) => set({ message: seq === null ? '' : String(seq) })}
           onChanged={onChanged}
-          onEnd={onEnd}
         />
       )}
     </>

@@ -1,6 +1,6 @@
 import { MessageBody } from './protobuf/message-body.tsx';
 import { ChevronDown, ChevronRight, ChevronUp } from 'lucide-react';
-import { use, useCallback, useEffect, useRef } from 'react';
+import { use, useCallback, useEffect, useRef, type ReactNode } from 'react';
 import { type StreamMessage as StoredMessage, fieldsOf } from '#domain/messages/reading/messages.ts';
 import type { Count } from '#domain/base/count.ts';
 import { streamPlace, type StreamKey, accountInKey } from '#domain/base/ids.ts';
@@ -22,35 +22,34 @@ import { Name } from '#widgets/name.tsx';
 import { RepublishLink } from '#flows/publishing/republish-link.tsx';
 import { CommandButton } from '#flows/command-button.tsx';
 import { AccountQueryErrorNotice } from '#flows/account/account-query-error.tsx';
+import { ConsumerFates } from './consumer-fates.tsx';
 import type { MessageListRow } from './message-rows.ts';
 import { SidePane } from './split-view.tsx';
 
-interface MessageReaderProps {
+interface MessageReaderProps<Place> {
   readonly stream: StreamKey;
   readonly seq: Count;
-  /** The adjacent list, which the keyboard shortcuts step through. */
-  readonly rows: readonly MessageListRow[];
-  readonly onSelect: (seq: Count | null) => void;
+  /** In place of its sequence. */
+  readonly title?: ReactNode;
+  /** Its neighbours in the adjacent list, which the keyboard shortcuts step through. */
+  readonly previous: Place | null;
+  readonly next: Place | null;
+  readonly onSelect: (place: Place | null) => void;
   /** Called after a delete was sent, whatever the outcome. */
-  readonly onChanged: () => void;
-  /** Called when the list's last message is opened, so that more can be loaded. */
-  readonly onEnd?: (() => void) | undefined;
+  readonly onChanged?: () => void;
 }
 
 /** Shows one full message beside its list. */
-export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
+export function MessageReader<Place>(props: MessageReaderProps<Place>) {
+  const { stream, seq, title, previous, next, onSelect, onChanged } = props;
   const { t } = useTranslation();
   const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
-  const { previous, next, isLast } = neighbours(rows, seq);
   useStepKeys(previous, next, onSelect);
-  useEffect(() => {
-    if (isLast) onEnd?.();
-  }, [isLast, onEnd]);
   const isStored = answer?.ok === true && answer.value !== null;
   return (
     <SidePane
       testId="reader"
-      title={t('messages:numbered', { seq: formatCount(seq) })}
+      title={title ?? t('messages:numbered', { seq: formatCount(seq) })}
       onClose={() => onSelect(null)}
       tools={
         <>
@@ -78,29 +77,33 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
             name={`${streamPlace(stream).name} ${formatCount(seq)}`}
             onSent={() => {
               invalidateAccountQuery('message');
-              onChanged();
+              onChanged?.();
             }}
           />
         </>
       }
     >
       <div className="flex flex-col gap-3" aria-live="polite">
-        <MessageContent stream={stream} seq={seq} answer={answer} />
+        <MessageContent stream={stream} seq={seq} answer={answer} hasConsumers />
       </div>
     </SidePane>
   );
 }
 
-interface MessageContentProps extends Pick<MessageReaderProps, 'stream' | 'seq'> {
+interface MessageContentProps {
+  readonly stream: StreamKey;
+  readonly seq: Count;
   readonly answer: AccountQueryResult<'message'> | null;
+  /** Also says what has become of it at each consumer. */
+  readonly hasConsumers?: boolean;
 }
 
 /** A message's subject, time, headers and body, or why they cannot be shown. */
-export function MessageContent({ stream, seq, answer }: MessageContentProps) {
+export function MessageContent({ stream, seq, answer, hasConsumers = false }: MessageContentProps) {
   const { t } = useTranslation();
   if (answer === null) return <Skeleton label={t('ui:loading')} lines={6} />;
   if (!answer.ok) return <AccountQueryErrorNotice problem={answer.error} account={streamPlace(stream).account} />;
-  if (answer.value !== null) return <MessageDetails message={answer.value} stream={stream} />;
+  if (answer.value !== null) return <MessageDetails message={answer.value} {...{ stream, hasConsumers }} />;
   return (
     <Notice tone="unknown" title={t('messages:noMessage', { seq: formatCount(seq) })}>
       <p>{t('messages:noMessageBody')}</p>
@@ -108,7 +111,11 @@ export function MessageContent({ stream, seq, answer }: MessageContentProps) {
   );
 }
 
-function MessageDetails({ message, stream }: { readonly message: StoredMessage; readonly stream: StreamKey }) {
+interface MessageDetailsProps extends Required<Pick<MessageContentProps, 'stream' | 'hasConsumers'>> {
+  readonly message: StoredMessage;
+}
+
+function MessageDetails({ message, stream, hasConsumers }: MessageDetailsProps) {
   const { t } = useTranslation();
   const { subject, time, timeText, body, opened, headers } = message;
   const file = (bytes: Uint8Array, ending: string) =>
@@ -126,11 +133,14 @@ function MessageDetails({ message, stream }: { readonly message: StoredMessage; 
         </span>
         <span title={formatBytesParts(body.length).exact}>{formatBytes(body.length)}</span>
       </p>
+      {hasConsumers && (
+        <ConsumerFates key={[stream, message.seq, time].join()} message={{ stream, seq: message.seq, subject, time }} />
+      )}
       {body.length === 0 ? (
         <p className="text-text-2">{t('messages:body.none')}</p>
       ) : (
         <MessageBody
-          key={String(message.seq)}
+          key={[stream, message.seq].join()}
           account={accountInKey(stream)}
           subject={subject}
           headers={fieldsOf(headers)}
@@ -232,7 +242,11 @@ export function neighbours(rows: readonly MessageListRow[], seq: Count) {
  * `j` and `k` step through the messages unless the list has focus; Escape closes the reader. All are ignored while
  * typing in a field.
  */
-export function useStepKeys(previous: Count | null, next: Count | null, onSelect: (seq: Count | null) => void): void {
+export function useStepKeys<Place>(
+  previous: Place | null,
+  next: Place | null,
+  onSelect: (place: Place | null) => void,
+): void {
   const latest = useRef({ previous, next, onSelect });
   useEffect(() => {
     latest.current = { previous, next, onSelect };

@@ -3,8 +3,11 @@ import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import { isSubject } from '#domain/base/subjects.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
-import { usePageSearch } from '#state/use-page-search.ts';
-import { Button, IconButton } from '#ui/button.tsx';
+import { useStream } from '#state/cluster/use-streams.ts';
+import { handOverTerms, type SearchTerms } from '#state/messages/search-terms.ts';
+import { useClusterKey, usePageSearch } from '#state/use-page-search.ts';
+import { paths } from '#text/paths.ts';
+import { Button, ButtonLink, IconButton } from '#ui/button.tsx';
 import { EmptyState } from '#ui/empty-state.tsx';
 import { Mark } from '#ui/mark.tsx';
 import { useTranslation } from '#ui/translate.ts';
@@ -18,7 +21,8 @@ import { endsOf, messagesSearch, type RangeEnds } from './messages-search-params
 import { positionOf } from './position.ts';
 import { readRange, type HeldRange } from './read-range.ts';
 import { SaveRun, type SaveRequest } from './save-run.tsx';
-import { SearchRun, type SearchTerms } from './search-run.tsx';
+import { SearchRun } from './search-run.tsx';
+import { termsKey } from './search-task.ts';
 import { ListPane, SplitView } from './split-view.tsx';
 import { usePaged, type PageLoadError } from './use-paged.ts';
 
@@ -31,6 +35,9 @@ function MessagesOf({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const [search, set] = usePageSearch(messagesSearch);
+  const cluster = useClusterKey();
+  const model = useStream(stream);
+  const { account } = streamPlace(stream);
   const incarnation = useIncarnation(stream);
   // Not in the address, which ends up in histories, logs and shared links.
   const [terms, setTerms] = useState<SearchTerms>({});
@@ -75,12 +82,18 @@ function MessagesOf({ stream }: { readonly stream: StreamKey }) {
     <>
       <div className="flex flex-wrap items-center justify-end gap-1.5">
         <FilterBar
-          {...{ stream, filters }}
+          {...{ account, filters }}
+          subjects={model?.config?.subjects ?? []}
+          held={model?.state ?? null}
           start={isSearch || order === 'oldest' ? 'first' : 'last'}
           onFilter={(filter) => change(filter.kind, filter)}
           onRemove={change}
         />
-        {!isSearch && (
+        {isSearch ? (
+          <ButtonLink look="quiet" href={paths.search(cluster, { account })} onClick={() => handOverTerms(terms)}>
+            {t('messages:all.widen')}
+          </ButtonLink>
+        ) : (
           <Button
             look={isLive ? 'normal' : 'quiet'}
             aria-pressed={isLive}
@@ -108,11 +121,7 @@ function MessagesOf({ stream }: { readonly stream: StreamKey }) {
         </p>
       ) : (
         problem !== null && (
-          <AccountQueryErrorNotice
-            problem={problem}
-            account={streamPlace(stream).account}
-            onConnected={() => setProblem(null)}
-          />
+          <AccountQueryErrorNotice problem={problem} account={account} onConnected={() => setProblem(null)} />
         )
       )}
       {saving !== null && <SaveRun key={saving.number} {...saving.request} onClose={() => setSaving(null)} />}
@@ -158,8 +167,6 @@ function ListedRange({ onFound, ...list }: ListedRangeProps) {
   }, [onFound, held, stream, search.subject]);
   return <ListedMessages {...list} />;
 }
-
-const termsKey = ({ text, field }: SearchTerms) => JSON.stringify([text, field?.text, field?.type]);
 
 interface WithRangeProps {
   readonly stream: StreamKey;

@@ -1,35 +1,23 @@
 import { useEffect, useMemo } from 'react';
 import { streamPlace } from '#domain/base/ids.ts';
-import { typeByRules } from '#domain/messages/protobuf/type-rules.ts';
-import {
-  maxMatches,
-  sequencesBefore,
-  type SearchFindings,
-  type SearchStep,
-  type Sought,
-} from '#domain/messages/reading/message-search.ts';
-import type { MessageListItem, SequenceRange, StreamFacts } from '#domain/messages/reading/messages.ts';
+import { maxMatches, sequencesBefore, type Sought } from '#domain/messages/reading/message-search.ts';
+import type { SequenceRange, StreamFacts } from '#domain/messages/reading/messages.ts';
 import { useRunAccountQuery } from '#state/account/use-account-query.ts';
+import type { SearchTerms } from '#state/messages/search-terms.ts';
 import { useSchemas } from '#state/messages/use-schemas.ts';
 import { literal } from '#text/literal.ts';
 import { Button } from '#ui/button.tsx';
 import { EmptyState } from '#ui/empty-state.tsx';
 import { useTranslation } from '#ui/translate.ts';
-import { MarksContext, type BodyMarks } from '#widgets/messages/marked.tsx';
-import type { FieldFilter, TextFilter } from './filters.ts';
+import { MarksContext } from '#widgets/messages/marked.tsx';
 import { ListedMessages, NoMessages, type MessageListProps } from './message-lists.tsx';
 import { MessagePanes } from './message-panes.tsx';
 import { toMessageRows } from './message-rows.ts';
 import type { HeldRange } from './read-range.ts';
 import { RunStatus } from './run-status.tsx';
 import type { SaveRequest } from './save-run.tsx';
+import { marksOf, searchTask, soughtOf } from './search-task.ts';
 import { useRangeRun } from './use-range-run.ts';
-
-/** A match has all of them. */
-export interface SearchTerms {
-  readonly text?: TextFilter | undefined;
-  readonly field?: FieldFilter | undefined;
-}
 
 interface SearchProps extends MessageListProps {
   readonly terms: SearchTerms;
@@ -39,7 +27,7 @@ interface SearchProps extends MessageListProps {
 
 /** Runs one search, lists its matches, and says what it has and has not searched. */
 export function SearchRun({ held, ...props }: SearchProps & { readonly held: HeldRange }) {
-  const sought = props.terms.text ?? props.terms.field?.sought;
+  const sought = soughtOf(props.terms);
   if (held.range === null || sought === undefined) return <ListedMessages {...props} held={held} />;
   return <Matches {...props} sought={sought} sequences={held.range} facts={held.state} />;
 }
@@ -57,26 +45,7 @@ function Matches({ sought, sequences, facts, terms, onFound, setEnds, ...common 
   const { text, field } = terms;
   const { rules } = useSchemas(streamPlace(stream).account);
   const range = useMemo(() => ({ ...sequences, stream, filter: search.subject }), [sequences, stream, search.subject]);
-  // The engine knows only field numbers, so it also finds them in messages that a rule gives another type.
-  const isOfType = ({ subject, start }: MessageListItem) =>
-    !field?.type || (typeByRules(rules, { subject, headers: start?.headers ?? [] }) ?? field.type) === field.type;
-  const both = text && field && { field: field.sought };
-  const run = useRangeRun<SearchStep, SearchFindings>(() => ({
-    range,
-    nothing: { matches: [], misfits: 0, unopened: 0, hasField: false },
-    step: (from, { matches }, signal) =>
-      ask('messageSearch', { ...range, from, sought, ...both, wanted: maxMatches - matches.length }, signal),
-    merge: (found, step) => {
-      const added = step.matches.filter(isOfType);
-      return {
-        matches: added.length === 0 ? found.matches : [...found.matches, ...added],
-        misfits: found.misfits + step.misfits,
-        unopened: found.unopened + step.unopened,
-        hasField: found.hasField || step.hasField,
-      };
-    },
-    isFull: ({ matches }) => matches.length >= maxMatches,
-  }));
+  const run = useRangeRun(() => searchTask(ask, { range, sought, terms, rules, wanted: maxMatches }));
   const { state, progress } = run;
   const { matches, misfits, unopened, hasField } = run.found;
   const { order } = search;
@@ -136,11 +105,4 @@ function Matches({ sought, sequences, facts, terms, onFound, setEnds, ...common 
       </MessagePanes>
     </MarksContext>
   );
-}
-
-function marksOf({ text, field }: SearchTerms): BodyMarks {
-  return {
-    text: text ? new RegExp(`(${RegExp.escape(text.text)})`, text.matchCase ? 'u' : 'iu') : null,
-    field: field ? { name: field.path.split('.').at(-1) ?? '', value: field.value } : null,
-  };
 }

@@ -8,7 +8,7 @@ import { sleep } from '#lib/waiting.ts';
 import type { PageLoadError } from './use-paged.ts';
 
 /** A forgotten run ends: it pauses after this time (ms). */
-const maxUnattendedMs = 5 * 60_000;
+export const maxUnattendedMs = 5 * 60_000;
 
 const timers = {
   after(ms: number, run: () => void) {

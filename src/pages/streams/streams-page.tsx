@@ -42,7 +42,7 @@ export function StreamsPage() {
   const { t } = useTranslation();
   const key = useClusterKey();
   const cluster = useCluster();
-  const { BulkActions, CreateStream, RestoreStream } = useFlows();
+  const { BulkActions, CreateStream, MessageSearch, RestoreStream } = useFlows();
   const streams = useStreamList();
   // Rows that were loaded with the document are drawn with it. Otherwise they follow in short tasks.
   const [isPreloaded] = useState(streams.first !== null);
@@ -99,6 +99,9 @@ export function StreamsPage() {
             ]}
             onValue={(value) => set({ health: value })}
           />
+          {MessageSearch !== undefined && (
+            <ButtonLink href={paths.search(key, { account })}>{t('shell:nav.search')}</ButtonLink>
+          )}
           {RestoreStream !== undefined && (
             <ButtonLink href={paths.restore(key, { account })}>{t('streams:restore')}</ButtonLink>
           )}

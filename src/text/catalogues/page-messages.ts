@@ -19,6 +19,7 @@ import effects from './en/effects.ts';
 import evacuate from './en/evacuate.ts';
 import expected from './en/expected.ts';
 import failures from './en/failures.ts';
+import fates from './en/fates.ts';
 import findingsAccounts from './en/findings-accounts.ts';
 import findingsConclave from './en/findings-conclave.ts';
 import findingsExpected from './en/findings-expected.ts';
@@ -77,6 +78,7 @@ export const pageMessages = {
   evacuate,
   expected,
   failures,
+  fates,
   'findings-accounts': findingsAccounts,
   'findings-conclave': findingsConclave,
   'findings-expected': findingsExpected,

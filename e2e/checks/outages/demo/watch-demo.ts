@@ -1,20 +1,14 @@
 import '#testing/engine/websocket.ts';
 import { expect } from '@playwright/test';
-import type { Login } from '#scripts/cluster/accounts.ts';
 import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
 import { readConfig } from '#domain/session/installation/config.ts';
 import { startTestPage } from '#testing/engine/test-page.ts';
-import { addressAfter } from '#e2e/support/demo.ts';
+import { addressAfter, demoCredentials } from '#e2e/support/demo.ts';
 
 /** Connects an engine to a running demo with the credentials and the thresholds that the demo gives its page. */
 export async function watchDemo(output: string) {
-  const { origin, hash } = new URL(addressAfter('Conclave is ready', output));
-  const reply = await fetch(`${origin}/demo/credentials`, {
-    method: 'POST',
-    headers: { Origin: origin, 'Content-Type': 'application/json' },
-    body: JSON.stringify({ code: hash.replace('#demo=', '') }),
-  });
-  const { urls, logins } = (await reply.json()) as { urls: string[]; logins: { admin: Login } };
+  const { origin } = new URL(addressAfter('Conclave is ready', output));
+  const { urls, logins } = await demoCredentials(output);
   const { config } = readConfig(new Uint8Array(await (await fetch(`${origin}/config.json`)).arrayBuffer()));
   const engine = startTestPage();
   const connected = await engine.call('connect', {

@@ -126,7 +126,7 @@ export class BalanceBook {
     const latest = isNew ? readingOf(row, source, ofStream) : null;
     const reading = ledger && latest?.isOneReply === false ? this.#enclosed(ledger, latest, ofStream.latest) : latest;
     if (reading !== null && ledger?.continuesWith(reading) === true) ledger.enter(reading);
-    else if (reading !== null) this.#consumers.set(row.key, (ledger = new ConsumerLedger(reading)));
+    else if (reading !== null) this.#consumers.set(row.key, (ledger = new ConsumerLedger(reading, ledger)));
     return ledger;
   }
 

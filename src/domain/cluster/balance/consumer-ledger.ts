@@ -6,6 +6,7 @@ import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
 import { hasClient, isOfCopy, longestWait } from '#domain/cluster/model/consumer-plan.ts';
 import type { ConsumerBalance } from './balance.ts';
 import { between, exactly, excess, less, none, plus, type Bounds } from './bounds.ts';
+import { courseAt, type Course } from './course.ts';
 import {
   acceptedFor,
   firstDeliveries,
@@ -54,8 +55,13 @@ export class ConsumerLedger {
   /** The latest delivery or in-progress ack, or a later time. */
   #deliveredAt: LocalMs;
   #unheld: Bounds;
+  #course: Course;
 
-  constructor(public latest: ConsumerReading) {
+  /** `previous`: the ledger that this one cannot continue. */
+  constructor(
+    public latest: ConsumerReading,
+    previous?: ConsumerLedger,
+  ) {
     const { row, stamp, outstanding } = latest;
     this.since = stamp.at;
     this.#outstandingAtFirst = outstanding;
@@ -64,6 +70,12 @@ export class ConsumerLedger {
     this.#givenUpBefore = approximate(row.redelivered);
     this.#deliveredAt = lastDeliveryAt(latest);
     this.#unheld = this.#unheldAt(latest);
+    this.#course = courseOf(latest, previous);
+  }
+
+  /** Its latest report, and its course up to there. */
+  get followed() {
+    return { row: this.latest.row, at: this.latest.stamp.at, course: this.#course };
   }
 
   /** Figures cannot be compared across a re-creation, a reset or a change of the filter. */
@@ -112,6 +124,7 @@ export class ConsumerLedger {
     const { lastActive } = now.row.delivered;
     if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = lastDeliveryAt(now);
     this.#unheld = this.#unheldAt(now);
+    this.#course = courseOf(now, this);
     this.latest = now;
   }
 
@@ -177,6 +190,10 @@ export class ConsumerLedger {
     const leftWithoutAck = now.config.maxDeliver === 1 && hasNoAck(before, now);
     return Math.max(added, leftWithoutAck ? excess(before.outstanding + delivered.least, now.outstanding) : 0);
   }
+}
+
+function courseOf({ row, stamp, streamAfter }: ConsumerReading, earlier: ConsumerLedger | undefined): Course {
+  return courseAt({ row, at: stamp.at, lastSeq: streamAfter.state.lastSeq }, earlier?.followed);
 }
 
 /** With `max_deliver`, the count of redelivered messages includes those that were given up. */

@@ -3,7 +3,7 @@ import { ClientEventListener } from '#collect/intake/client-event-listener.ts';
 import type { AdvisoryCoverage } from '#domain/actions/audit/advisory-coverage.ts';
 import { keepIdentity } from '#domain/base/equality.ts';
 import type { AccountId } from '#domain/base/ids.ts';
-import type { DurationMs, LocalMs } from '#domain/base/time.ts';
+import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
 import type { RefusedSignIn } from '#domain/cluster/diagnosis/accounts/sources.ts';
 import { anonymousCheckClientName } from '#domain/cluster/model/client-list.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -120,6 +120,14 @@ export class ClientActivity {
   /** Whether it is proved that no advisory about a failed message has been missed since then. */
   hasFailuresSince(account: AccountId, since: LocalMs): boolean {
     return this.#isHeard(account, 'messages', since);
+  }
+
+  /** From when on the ledger is proved to have each of the account's failures. `null`: its advisories do not arrive. */
+  failuresCompleteSince(account: AccountId): LocalMs | null {
+    const [coverage, since] = [this.coverage(account).get(account), this.listening.since(account)];
+    const forgotten = this.#deps.history.failures.forgottenUntil.get(account) ?? 0;
+    if (coverage?.state !== 'received' || since === null) return null;
+    return localMs(Math.max(coverage.since, since, forgotten + 1));
   }
 
   /** An account may be heard on two sockets. The one that has served so far counts, for as long as it does. */

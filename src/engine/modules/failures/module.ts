@@ -32,6 +32,7 @@ import { ActivityModule } from '#engine/modules/activity/module.ts';
 import { RunsModule } from '#engine/modules/runs/module.ts';
 import { AdvisoryStreams } from './advisory-streams.ts';
 import { failureHost } from './failure-host.ts';
+import { readFates } from './fates.ts';
 import { KeptStreams } from './kept-streams.ts';
 
 type Desk = ReturnType<Commands['openFailureDesk']>;
@@ -76,6 +77,7 @@ export class FailuresModule implements EngineModule {
   readonly operations: Partial<OpHandlers> = {
     listFailures: async (query, { page }) =>
       ok(await this.#list({ ...query, filter: ownFilter(query.filter, page) }, page)),
+    messageFates: async (query) => ok(await readFates(this.context, query)),
     previewFailures: (refs, { page }) =>
       this.#use((desk) =>
         desk.preview(

@@ -83,7 +83,7 @@ export default {
     },
     'failing-message': {
       title: 'Send a message that always fails',
-      body: 'A payment arrives whose amount is a text, so the payment service rejects it every three seconds. After about 90 seconds, Conclave warns that the ack floor of the consumer “charging” is stuck. A minute later, the message reaches max_deliver and is listed under Failed messages.',
+      body: 'The amount of order-4711 is a text, so the payment service rejects it every three seconds. Type that number into the palette to follow the order. After about 90 seconds, Conclave warns that the ack floor of the consumer “charging” is stuck. A minute later, the message reaches max_deliver and is listed under Failed messages.',
       mending:
         'Once the service is fixed, it accepts the next delivery. If the message has failed by then, send it again from the consumer’s page.',
       cause: 'Send the message',

@@ -3,6 +3,8 @@ export default {
   title: 'Jump to anything',
   placeholder: 'A name, a subject, or an action such as “purge orders”',
   none: 'No results',
+  search: 'Search messages for “{{text}}”',
+  searchIn: 'Search the messages of {{account}} for “{{text}}”',
   reading: 'Still reading streams and consumers. More results may follow.',
   more_one: '{{count}} more result. Keep typing to narrow the list.',
   more_other: '{{count}} more results. Keep typing to narrow the list.',

@@ -66,6 +66,7 @@ export default {
     edit: 'Edit',
     create: 'New',
     restore: 'Restore',
+    search: 'Search messages',
     failed: 'Failed messages',
     expected: 'Expected assets',
   },

@@ -2,6 +2,8 @@ export default {
   title: '跳转到任意位置',
   placeholder: '名称、主题或操作，例如“删除 orders”',
   none: '无结果',
+  search: '在消息中搜索“{{text}}”',
+  searchIn: '在 {{account}} 的消息中搜索“{{text}}”',
   reading: '仍在读取流和消费者，可能还有更多结果。',
   more_other: '还有 {{count}} 个结果，继续输入可缩小范围。',
   kind: {

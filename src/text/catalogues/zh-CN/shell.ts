@@ -63,6 +63,7 @@ export default {
     edit: '编辑',
     create: '新建',
     restore: '恢复',
+    search: '搜索消息',
     failed: '失败消息',
     expected: '预期资源',
   },
