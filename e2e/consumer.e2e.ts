@@ -121,6 +121,26 @@ test(
   },
 );
 
+test('a consumer shows how far behind it is, and is reset to a time', { tag: '@verify' }, async ({ page }) => {
+  await made('late');
+  const { seq } = await ask('S.c', {});
+  const { message } = (await api('STREAM.MSG.GET.S', { seq })) as { message: { time: string } };
+  await opened(page, 'late');
+  await expect(page.locator('dl').first()).toContainText(/Behind by\s*\d+\s(s|min)/);
+
+  await chooseAction(page, 'Reset…');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Redeliver from').selectOption('A time');
+  await dialog.getByLabel('Time', { exact: true }).fill('2999-01-01');
+  await expect(dialog).toContainText('The stream has no message since');
+  await expect(dialog).toContainText('Enter where delivery restarts.');
+  await dialog.getByLabel('Time', { exact: true }).fill(String(Date.parse(message.time)));
+  await expect(dialog).toContainText(`Delivery restarts at sequence ${String(seq)},`);
+  await expect(dialog).toContainText('Skips the unfinished messages');
+  await confirm(page, 'Reset late');
+  expect(await info('late')).toMatchObject({ num_pending: 1 });
+});
+
 test('a pinned client is shown and unpinned, after which this page can fetch @verify', async ({ page }) => {
   await made('pinned', { priority_policy: 'pinned_client', priority_groups: ['fast'], max_batch: 2 });
   await pinned('pinned', 'fast');

@@ -24,6 +24,7 @@ import { FailureDesk } from './failures/failure-desk.ts';
 import { actingFor } from './interlock/audited.ts';
 import { asStepOf } from './interlock/interlock.ts';
 import { once } from './interlock/once.ts';
+import { nextMessageHead } from './messages/next-message.ts';
 import { PeerChanges, type RunDeps } from './peer-change/peer-changes.ts';
 import { planNow, planUnattended, rereadScopeOf } from './plan.ts';
 import { runAction } from './run-action.ts';
@@ -78,6 +79,7 @@ export function createCommands(given: CommandDeps) {
     /** Call once for a session. */
     openFailureDesk: (host: FailureHost) => new FailureDesk({ deps: whole, actions, pipelineFor }, host),
     once,
+    nextMessageHead: nextMessageHead.bind(null, whole),
     /** Shows the effect of an action that has not read its account, without waiting for the next poll. */
     refresh: async (command: Command) => {
       if (isByPreflight(command)) await whole.read(rereadScopeOf(command));

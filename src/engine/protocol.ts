@@ -1,5 +1,5 @@
 import type { TopicName } from '#contract/contract.ts';
-import type { ServerName, StreamKey } from '#domain/base/ids.ts';
+import type { ConsumerKey, ServerName, StreamKey } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
 import type { TrendQuery } from '#domain/cluster/trends/trend.ts';
@@ -103,6 +103,8 @@ export interface TopicFilter {
   readonly stream?: StreamKey;
   /** The name of one of that stream's consumers. */
   readonly consumer?: string;
+  /** The consumers whose rows are in view. */
+  readonly onScreen?: readonly ConsumerKey[];
   readonly trend?: TrendQuery;
   readonly history?: HistoryQuery;
   readonly run?: string;

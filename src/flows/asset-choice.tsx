@@ -2,10 +2,13 @@ import { useState } from 'react';
 import type { AssetCommand } from '#domain/actions/commands/asset-commands.ts';
 import type { Plan } from '#domain/actions/commands/command.ts';
 import { count, type Count } from '#domain/base/count.ts';
+import { consumerPlace } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
+import { useMay } from '#state/sign-in/use-person.ts';
 import { Select, TextField } from '#ui/field.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { currentTime } from '#ui/use-now.ts';
+import { ResetTimeField } from './reset-time-field.tsx';
 
 type AssetCommandOf<Kind extends AssetCommand['kind']> = Extract<AssetCommand, { readonly kind: Kind }>;
 
@@ -58,27 +61,40 @@ function localText(at: number): string {
   return new Date(at - new Date(at).getTimezoneOffset() * minute).toISOString().slice(0, 16);
 }
 
-/** Chooses between resetting to the ack floor and to a given sequence. */
+/** Chooses between resetting to the ack floor, to a sequence and to a time. */
 export function ResetChoice({
   command,
   plan,
   onChange,
 }: AssetChoiceProps<'consumerReset'> & { readonly plan: Plan | null }) {
   const { t } = useTranslation();
+  const [isByTime, setByTime] = useState(false);
+  const mayRead = useMay('query:sequenceAt');
   const options = [
     { value: 'floor', label: t('effects:pick.resetFloor') },
     { value: 'sequence', label: t('effects:pick.resetSequence') },
-  ] as const;
+    ...(mayRead ? [{ value: 'time', label: t('effects:pick.resetTime') }] : []),
+  ];
+  const by = isByTime ? 'time' : command.sequence === null ? 'floor' : 'sequence';
   const next = plan?.effect.kind === 'consumerResets' ? plan.effect.to : null;
   return (
     <>
       <Select
         label={t('effects:pick.resetTo')}
-        value={command.sequence === null ? 'floor' : 'sequence'}
+        value={by}
         options={options}
-        onValue={(value) => onChange({ ...command, sequence: value === 'floor' ? null : (next ?? 1) })}
+        onValue={(value) => {
+          setByTime(value === 'time');
+          onChange({ ...command, sequence: value === 'floor' ? null : value === 'time' ? 0 : (next ?? 1) });
+        }}
       />
-      {command.sequence !== null && (
+      {isByTime && (
+        <ResetTimeField
+          stream={consumerPlace(command.consumer).stream}
+          onSequence={(sequence) => onChange({ ...command, sequence })}
+        />
+      )}
+      {!isByTime && command.sequence !== null && (
         <CountField
           label={t('effects:pick.sequence')}
           value={command.sequence}

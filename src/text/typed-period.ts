@@ -43,6 +43,11 @@ export function readPeriod(fromText: string, toText: string, now: number): Resul
   return shortest === undefined ? err('from') : ok(shortest);
 }
 
+/** One time, as {@link readPeriod} reads it. `null`: the text is none. */
+export function readMoment(text: string, now: number): number | null {
+  return readTime(text, now)?.at ?? null;
+}
+
 /** The ways to read a text as a start and an end. What only the end says, its zone or "pm", may hold for both. */
 function rangesIn(text: string, now: number): readonly (readonly [string, string])[] {
   const [, before = '', after = ''] = rangePattern.exec(text) ?? [];

@@ -26,7 +26,8 @@ async function requestsSoFar(cluster: Cluster): Promise<number> {
   const lists = await Promise.all(cluster.servers.map(({ name }) => cluster.monitor(name, '/connz?acc=%24SYS')));
   return (lists as { connections: { name?: string; type: string; in_msgs: number }[] }[])
     .flatMap(({ connections }) => connections)
-    .find(({ name, type }) => name === 'conclave' && type === 'nats')!.in_msgs;
+    .filter(({ name, type }) => name === 'conclave' && type === 'nats')
+    .reduce((sum, { in_msgs }) => sum + in_msgs, 0);
 }
 
 async function requestsInAMinute(cluster: Cluster): Promise<number> {

@@ -22,6 +22,7 @@ const ofOrders: DemoStream[] = [
     consumers: [
       pull('invoicing', 'Requests the payment of each new order', { filter_subject: 'orders.placed.*' }),
       pull('packing', 'Packs each paid order', {
+        sample_freq: '100%',
         filter_subject: 'orders.paid.*',
         // Stricter than the defaults, with which a slow worker would be reported after ten minutes.
         metadata: { 'io.nats.monitor.growth-window': '1m', 'io.nats.monitor.backlog-growth-warn': '100' },

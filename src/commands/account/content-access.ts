@@ -76,9 +76,10 @@ export async function readBatch<Value>(
   asker: ContentAsker,
   stream: StreamKey,
   read: (deps: PipelineDeps) => Queried<Value>,
+  bytes = batchBytes,
 ): Queried<Value> {
   await leaseFor(deps, asker, { stream }).turn();
-  const bytesOf = (_: unknown, maxPayload: number) => Math.max(batchBytes, maxPayload);
+  const bytesOf = (_: unknown, maxPayload: number) => Math.max(bytes, maxPayload);
   return budgeted(read, bytesOf, turn.within)(deps, { stream }, new AbortController().signal, asker);
 }
 

@@ -10,6 +10,7 @@ import type { ServerLag } from '#domain/cluster/lag/server-lag.ts';
 import type { LeaderHistory } from '#domain/cluster/meta/leader-history.ts';
 import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
 import type { ConsumersBehind } from '#domain/cluster/trends/consumers-behind.ts';
+import type { ProcessingTimes } from '#domain/cluster/trends/processing-times.ts';
 import type { RowTrend, Trend } from '#domain/cluster/trends/trend.ts';
 import { ofAccount, ofCluster } from '#contract/access.ts';
 import { topic } from '#contract/declare.ts';
@@ -39,6 +40,11 @@ export const historyContract = {
   'watch:rowTrends': topic<RowTrend>(ofAccount('wall', 'read')),
   /** The same consumers as small rows with their trends. Watching all of them only shortens the usual poll's period. */
   'watch:consumerList': topic<ConsumerRow>(ofAccount('viewer', 'read')),
+  /**
+   * At most one row: of the consumer in the filter, if its account has a connection of its own. While it is watched, the
+   * rows of `consumerList` that the filter's `onScreen` names say how far behind they are.
+   */
+  'watch:consumerTimes': topic<ProcessingTimes>(ofAccount('viewer', 'read')),
   /** At most one row: of the consumer in the filter, or else of its stream. */
   'watch:balances': topic<MessageBalance>(ofAccount('viewer', 'read')),
   /** The mirrors and sources into and out of the stream in the filter, or else all. */

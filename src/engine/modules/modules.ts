@@ -6,6 +6,7 @@ import { AuditModule } from './audit/module.ts';
 import { BalancesModule } from './balances/module.ts';
 import { ClusterModule } from './cluster/module.ts';
 import { ComparisonsModule } from './comparisons/module.ts';
+import { ConsumerTimesModule } from './consumer-times/module.ts';
 import { DiagnosisModule } from './diagnosis/module.ts';
 import { EchoModule } from './echo/module.ts';
 import { EvacuationModule } from './evacuation/module.ts';
@@ -38,6 +39,7 @@ export const engineModules: readonly ModuleClass[] = [
   LagModule,
   IncidentRecordsModule,
   BalancesModule,
+  ConsumerTimesModule,
   TrendsModule,
   TopologyModule,
   RaftLogModule,

@@ -63,6 +63,7 @@ const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
     { stream: own, consumer: 'C' },
     { stream: foreign, consumer: `${marker}C` },
   ],
+  onScreen: [{ onScreen: [consumerKey(foreign, consumerName(`${marker}C`))] }],
   trend: trendKinds.flatMap((kind) =>
     trendIds[kind].map((id) => ({ trend: { kind, id, range: kind === 'account' ? 'day' : 'minutes' } })),
   ),
@@ -78,6 +79,7 @@ const isTrend: Record<TopicName, boolean> = {
   findingRecords: false,
   balances: false,
   copies: false,
+  consumerTimes: false,
   intents: false,
   ...{ incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   stopGrant: false,
@@ -99,6 +101,7 @@ const watches = (Object.keys(isTrend) as TopicName[]).flatMap((topic) =>
     ...(topic.startsWith('run') ? filters.run : []),
     ...(topic === 'activity' || topic.endsWith('Records') ? filters.history : []),
     ...(topic === 'balances' ? filters.consumer : []),
+    ...(topic === 'consumerTimes' ? [...filters.consumer, ...filters.onScreen] : []),
     ...filters.trend.slice(0, isTrend[topic] ? undefined : 1),
   ].map((filter) => ({
     topic,

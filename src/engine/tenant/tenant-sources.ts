@@ -15,6 +15,7 @@ import { AuditModule } from '#engine/modules/audit/module.ts';
 import { tenantAudit } from '#engine/modules/audit/tenant-audit.ts';
 import { BalancesModule, balanceTopics } from '#engine/modules/balances/module.ts';
 import { ClusterModule } from '#engine/modules/cluster/module.ts';
+import { ConsumerTimesModule } from '#engine/modules/consumer-times/module.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import { TenantDiagnosis } from '#engine/modules/diagnosis/tenant-diagnosis.ts';
 import { FindingRecordsModule, recordsOf } from '#engine/modules/finding-records/module.ts';
@@ -49,6 +50,7 @@ export function tenantSources(modules: Modules, tenant: TenantContext): readonly
     new LagView(lag.history, ({ streams }) => lag.history.store.useOf(streams.keys())),
     new IncidentRecords(() => outages(log.archive)),
     { topics: balanceTopics(book) },
+    { topics: modules.get(ConsumerTimesModule).topics },
     new TenantTrends(modules.get(TrendsModule).history, book, account),
     { topics: modules.get(VerificationModule).newTopics() },
     new TenantDiagnosis(tenant, modules.get(DiagnosisModule), onError),

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { streamPlace } from '#domain/base/ids.ts';
 import { consumerStates, type ConsumerRow, type ConsumerState } from '#domain/cluster/trends/consumer-row.ts';
 import { eachInSteps } from '#lib/steps.ts';
+import { useOnScreen } from '#state/cluster/use-on-screen.ts';
 import { useCluster } from '#state/cluster/use-rows.ts';
 import { useConsumerList } from '#state/cluster/use-trends.ts';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '#state/use-page-search.ts';
@@ -22,11 +23,12 @@ import { AccountFilter } from '#widgets/account-filter.tsx';
 import { MoreLoading } from '#widgets/more-loading.tsx';
 import { PartialChip } from '#widgets/partial-chip.tsx';
 import { OmittedConsumers, PeriodChip } from '#widgets/poll-coverage.tsx';
+import { OnScreenContext } from '#widgets/trends/behind.tsx';
 import { compareConsumers, consumerColumns, consumerRowData, consumerTone } from '#widgets/trends/consumer-columns.tsx';
 
 const search = v.object({
   filter: searchText(''),
-  sort: searchText('-unprocessed'),
+  sort: searchText('-behind'),
   account: searchText(''),
   state: searchChoice(['', ...consumerStates]),
 });
@@ -39,6 +41,7 @@ export function ConsumersPage() {
   const key = useClusterKey();
   const cluster = useCluster();
   const consumers = useConsumerList();
+  const onScreen = useOnScreen();
   const [{ filter, sort, account, state }, set] = usePageSearch(search);
   const columns = useMemo(() => consumerColumns(t), [t]);
   const rows = useMemo(
@@ -99,39 +102,41 @@ export function ConsumersPage() {
       <OmittedConsumers cluster={cluster} />
       <div className="flex min-h-0 flex-1 flex-col bleed">
         {consumers.loaded ? (
-          <DataTable
-            fill
-            name="consumers"
-            label={t('trends:consumers.title')}
-            rows={rows}
-            columns={columns}
-            rowKey={(row) => row.key}
-            rowHref={(row) => paths.consumer(key, streamPlace(row.stream), row.name)}
-            rowTone={consumerTone}
-            rowData={consumerRowData}
-            order={compareConsumers}
-            sort={sortOf(sort)}
-            onSort={(next) => set({ sort: sortText(next) })}
-            filter={filter}
-            filterText={filterText}
-            isPartial={isReading || omitted > 0}
-            empty={
-              isReading ? (
-                <EmptyState title={t('model:loading')} />
-              ) : consumers.rows.length > 0 ? (
-                <EmptyState
-                  title={t('trends:consumers.noneFiltered')}
-                  action={
-                    <Button onClick={() => set({ filter: '', account: '', state: '' })}>{t('streams:clear')}</Button>
-                  }
-                />
-              ) : (
-                omitted === 0 && (
-                  <EmptyState title={t('trends:consumers.none')}>{t('trends:consumers.noneBody')}</EmptyState>
+          <OnScreenContext value={onScreen}>
+            <DataTable
+              fill
+              name="consumers"
+              label={t('trends:consumers.title')}
+              rows={rows}
+              columns={columns}
+              rowKey={(row) => row.key}
+              rowHref={(row) => paths.consumer(key, streamPlace(row.stream), row.name)}
+              rowTone={consumerTone}
+              rowData={consumerRowData}
+              order={compareConsumers}
+              sort={sortOf(sort)}
+              onSort={(next) => set({ sort: sortText(next) })}
+              filter={filter}
+              filterText={filterText}
+              isPartial={isReading || omitted > 0}
+              empty={
+                isReading ? (
+                  <EmptyState title={t('model:loading')} />
+                ) : consumers.rows.length > 0 ? (
+                  <EmptyState
+                    title={t('trends:consumers.noneFiltered')}
+                    action={
+                      <Button onClick={() => set({ filter: '', account: '', state: '' })}>{t('streams:clear')}</Button>
+                    }
+                  />
+                ) : (
+                  omitted === 0 && (
+                    <EmptyState title={t('trends:consumers.none')}>{t('trends:consumers.noneBody')}</EmptyState>
+                  )
                 )
-              )
-            }
-          />
+              }
+            />
+          </OnScreenContext>
         ) : (
           <TableSkeleton label={t('model:loading')} lines={12} />
         )}

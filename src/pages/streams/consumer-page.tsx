@@ -8,11 +8,14 @@ import { consumerPlace, streamPlace, type ConsumerKey } from '#domain/base/ids.t
 import type { ServerMs } from '#domain/base/time.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 import { unloadedConsumerCount } from '#domain/cluster/model/tally.ts';
+import type { Behind } from '#domain/cluster/trends/behind.ts';
+import { samplesAcks } from '#domain/cluster/trends/processing-times.ts';
 import { useAccountNames } from '#state/account/use-account-names.ts';
 import { useAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
 import { useConsumer, useStream } from '#state/cluster/use-streams.ts';
 import { useTrendCharts } from '#state/cluster/use-trend-charts.ts';
 import { useConsumerList } from '#state/cluster/use-trends.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 import { useFlows } from '#state/flows.tsx';
 import { useClusterKey } from '#state/use-page-search.ts';
 import { literal } from '#text/literal.ts';
@@ -40,6 +43,7 @@ import { ConsumerReplicasPanel } from './consumer-replicas-panel.tsx';
 import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state.tsx';
 import { DeletionNote } from './deletion-note.tsx';
 import { FailedMessagesPanel } from './failures/failed-messages-panel.tsx';
+import { ProcessingTimePanel } from './processing-time-panel.tsx';
 
 /** In ms. The consumer's info is refreshed as often as the servers are polled for it. */
 const refreshIntervalMs = 2000;
@@ -141,6 +145,7 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
   );
   const isPaused = answer?.ok === true ? answer.value.facts.paused : consumer.paused;
   const row = useConsumerList(consumer.stream).rows.find(({ key }) => key === consumer.key) ?? null;
+  useRows('consumerTimes', { onScreen: [consumer.key] });
   const tone = isGone ? 'unknown' : consumer.mark;
   return (
     <Page
@@ -176,7 +181,7 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
         <>
           {isAnother && <RecreatedNotice consumer={consumer} onContinue={onContinue} />}
           <ConsumerPace consumer={consumer} row={row} />
-          <Body consumer={consumer} isPaused={isPaused} answer={answer} />
+          <Body consumer={consumer} behind={row?.behind ?? null} isPaused={isPaused} answer={answer} />
         </>
       )}
       {/* Fetched messages stay readable after the consumer is deleted. */}
@@ -205,19 +210,21 @@ function RecreatedNotice({ consumer, onContinue }: Pick<ConsumerProps, 'consumer
 
 interface ConsumerBodyProps {
   readonly consumer: ConsumerModel;
+  readonly behind: Behind | null;
   readonly isPaused: boolean;
   readonly answer: AccountQueryResult<'consumerDetail'> | null;
 }
 
-function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
+function Body({ consumer, behind, isPaused, answer }: ConsumerBodyProps) {
   const detail = answer?.ok === true ? answer.value : null;
   const failure = answer === null || answer.ok ? null : answer.error;
   const facts = detail?.facts ?? null;
   return (
     <>
       {isPaused && <ConsumerPaused facts={facts} />}
-      <ConsumerStats consumer={consumer} facts={facts} />
+      <ConsumerStats consumer={consumer} behind={behind} facts={facts} />
       <HoldUp consumer={consumer.key} />
+      {samplesAcks(consumer) && <ProcessingTimePanel consumer={consumer} />}
       {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer} />}
       <BalancePanel stream={consumer.stream} consumer={consumer.name} isReported={consumer.pending !== null} />
       <History consumer={consumer} />

@@ -1,4 +1,5 @@
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import type { Behind } from '#domain/cluster/trends/behind.ts';
 import type { ConsumerFacts } from '#domain/config/consumer/info.ts';
 import type { ConsumerPosition } from '#domain/replies/jsz.ts';
 import { formatAge, formatCount, formatDuration, unknownText } from '#text/format.ts';
@@ -8,6 +9,7 @@ import { Notice } from '#ui/notice.tsx';
 import { Panel } from '#ui/panel.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { useNow } from '#ui/use-now.ts';
+import { explainBehind, formatBehind } from '#widgets/trends/behind.tsx';
 
 /** Shows when the pause ends and the time left, counted down from the leader's last report. */
 export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null }) {
@@ -31,12 +33,14 @@ export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null
   );
 }
 
-/** The columns of `nats consumer report`. */
+/** How far behind it is, and the columns of `nats consumer report`. */
 export function ConsumerStats({
   consumer,
+  behind,
   facts,
 }: {
   readonly consumer: ConsumerModel;
+  readonly behind: Behind | null;
   readonly facts: ConsumerFacts | null;
 }) {
   const { t } = useTranslation();
@@ -48,6 +52,7 @@ export function ConsumerStats({
   return (
     <StatRow
       items={[
+        { label: t('trends:lane.behind'), value: formatBehind(behind), title: explainBehind(t, behind) },
         number(t('consumer:readings.pending'), pending),
         number(t('consumer:readings.ackPending'), consumer.ackPending),
         number(t('consumer:readings.redelivered'), consumer.redelivered),

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { unloadedConsumerCount } from '#domain/cluster/model/tally.ts';
 import type { ConsumerRow } from '#domain/cluster/trends/consumer-row.ts';
+import { useOnScreen } from '#state/cluster/use-on-screen.ts';
 import { useCluster } from '#state/cluster/use-rows.ts';
 import { useConsumers } from '#state/cluster/use-streams.ts';
 import { useConsumerList } from '#state/cluster/use-trends.ts';
@@ -18,6 +19,7 @@ import { Panel } from '#ui/panel.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
 import { PeriodChip } from '#widgets/poll-coverage.tsx';
 import { ReplicaSummary, replicasWidth } from '#widgets/replica-summary.tsx';
+import { OnScreenContext } from '#widgets/trends/behind.tsx';
 import { consumerColumns, consumerRowData, consumerTone } from '#widgets/trends/consumer-columns.tsx';
 
 /** Lists a stream's consumers with the columns of `nats consumer report`. */
@@ -26,6 +28,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const cluster = useClusterKey();
   const row = useCluster();
   const consumers = useConsumerList(stream.key);
+  const onScreen = useOnScreen();
   const models = useConsumers(stream.key).rows;
   const [sort, setSort] = useState<Sort>({ column: 'consumer', direction: 'ascending' });
   const unread = unloadedConsumerCount(stream);
@@ -45,20 +48,22 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
       padding="none"
     >
       {consumers.loaded ? (
-        <DataTable
-          name="stream-consumers"
-          isPartial={unread > 0 || !isCounted}
-          label={t('streams:consumers')}
-          rows={consumers.rows}
-          columns={columns}
-          rowKey={(consumer) => consumer.key}
-          rowHref={({ name }) => paths.consumer(cluster, stream, name)}
-          rowTone={consumerTone}
-          rowData={consumerRowData}
-          sort={sort}
-          onSort={setSort}
-          empty={<NoConsumers stream={stream} />}
-        />
+        <OnScreenContext value={onScreen}>
+          <DataTable
+            name="stream-consumers"
+            isPartial={unread > 0 || !isCounted}
+            label={t('streams:consumers')}
+            rows={consumers.rows}
+            columns={columns}
+            rowKey={(consumer) => consumer.key}
+            rowHref={({ name }) => paths.consumer(cluster, stream, name)}
+            rowTone={consumerTone}
+            rowData={consumerRowData}
+            sort={sort}
+            onSort={setSort}
+            empty={<NoConsumers stream={stream} />}
+          />
+        </OnScreenContext>
       ) : (
         <TableSkeleton label={t('model:loading')} />
       )}
@@ -110,7 +115,6 @@ export function NoConsumers({ stream }: { readonly stream: StreamModel }) {
 function onStreamPage(column: Column<ConsumerRow>): readonly Column<ConsumerRow>[] {
   if (column.id === 'stream') return [];
   if (column.id === 'outstanding_acks') return [{ ...column, priority: 2 }];
-  if (column.id === 'last_delivery') return [{ ...column, isOptional: true }];
   return [column.id === 'drain' ? { ...column, priority: 3, isOptional: true } : column];
 }
 

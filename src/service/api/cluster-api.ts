@@ -1,6 +1,7 @@
 import { may } from '#contract/contract.ts';
 import type { Rate } from '#contract/limits.ts';
 import type { Person } from '#domain/session/access/roles.ts';
+import { ConsumerTimesModule } from '#engine/modules/consumer-times/module.ts';
 import { tenantOf } from '#engine/tenant/tenants.ts';
 import { invariant } from '#lib/invariant.ts';
 import { englishTranslator } from '#text/english.ts';
@@ -36,7 +37,8 @@ export class ClusterApi {
     const tenant = account === undefined ? undefined : tenantOf(holder, account);
     if (tenant === null) return apiError(429, 'Too many accounts are being served.');
     tenant?.useModel();
-    return asked.respond({ person, source: tenant ?? holder, gate: this.#gate, t: this.#t }, input);
+    const behind = holder.session?.modules?.get(ConsumerTimesModule).behind.book;
+    return asked.respond({ person, source: tenant ?? holder, behind, gate: this.#gate, t: this.#t }, input);
   }
 
   #readsOf({ name }: Person): Allowance {

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { Operation } from '#contract/contract.ts';
+import type { BehindBook } from '#domain/cluster/trends/behind.ts';
 import type { Person } from '#domain/session/access/roles.ts';
 import type { SessionHolder } from '#engine/session/session-holder.ts';
 import type { Translate } from '#text/translator.ts';
@@ -14,6 +15,8 @@ export interface ApiContext {
   readonly person: Person;
   /** What this person's pages would be served from. */
   readonly source: Pick<SessionHolder, 'view' | 'status'>;
+  /** Of the whole cluster. Look up only what is in the source. */
+  readonly behind: BehindBook | undefined;
   readonly gate: MaintenanceGate;
   readonly t: Translate;
 }

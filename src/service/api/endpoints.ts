@@ -76,9 +76,10 @@ export const endpoints: ReadonlyMap<string, ApiEndpoint> = new Map(
       needs: 'watch:consumers',
       input: v.strictObject(assetQuery),
       output: pageOf(consumerBody),
-      read: ({ source: { view } }, query) => {
+      read: ({ source: { view }, behind }, query) => {
         const rows = [...(view?.rows('consumers') ?? [])].filter(([, { stream }]) => matches(stream, query));
-        return view && { ...onePage(rows, query, consumerJson), complete: hasAllConsumers(view.model) };
+        const page = onePage(rows, query, (one) => consumerJson(one, behind?.of(one) ?? null));
+        return view && { ...page, complete: hasAllConsumers(view.model) };
       },
     }),
     '/incidents': endpoint({

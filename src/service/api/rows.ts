@@ -7,6 +7,7 @@ import type { Finding } from '#domain/cluster/diagnosis/finding.ts';
 import { leadFinding, type Incident } from '#domain/cluster/diagnosis/incident.ts';
 import type { ConsumerModel, Presence, ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isInLameDuck, isLate, isNotResponding, isResponding } from '#domain/cluster/model/presence.ts';
+import type { Behind } from '#domain/cluster/trends/behind.ts';
 import { describeFinding } from '#text/findings/finding-text.ts';
 import type { Translate } from '#text/translator.ts';
 import { streamStateOf } from '#service/metrics/metrics.ts';
@@ -14,6 +15,7 @@ import { isoTime } from '#service/webhook/message.ts';
 import type { consumerBody, GateBody, IncidentBody, serverBody, streamBody } from './schemas.ts';
 
 export const timeOf = (ms: number | null) => (ms === null ? null : isoTime(ms));
+const secondsOf = (ms: number | null = null) => (ms === null ? null : ms / 1000);
 const countOf = (value: Count | null = null) => (typeof value === 'bigint' ? String(value) : value);
 
 export function serverJson(server: ServerModel): v.InferOutput<typeof serverBody> {
@@ -61,7 +63,7 @@ export function streamJson(stream: StreamModel): v.InferOutput<typeof streamBody
   };
 }
 
-export function consumerJson(consumer: ConsumerModel): v.InferOutput<typeof consumerBody> {
+export function consumerJson(consumer: ConsumerModel, behind: Behind | null): v.InferOutput<typeof consumerBody> {
   const { domain, account, name: stream } = streamPlace(consumer.stream);
   return {
     domain,
@@ -73,6 +75,8 @@ export function consumerJson(consumer: ConsumerModel): v.InferOutput<typeof cons
     ...groupJson(consumer),
     unprocessed: countOf(consumer.pending),
     outstandingAcks: countOf(consumer.ackPending),
+    behindSeconds: secondsOf(behind?.least),
+    behindSecondsAtMost: secondsOf(behind?.most),
     redelivered: countOf(consumer.redelivered),
     // Only a leader has pulls.
     waitingPulls: consumer.pending === null ? null : countOf(consumer.waiting),

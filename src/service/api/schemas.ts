@@ -68,6 +68,8 @@ export const consumerBody = v.object({
   ...group,
   unprocessed: count,
   outstandingAcks: count,
+  behindSeconds: about(v.nullable(v.number()), 'Its oldest unfinished message is at least this old.'),
+  behindSecondsAtMost: about(v.nullable(v.number()), 'The same, unless the servers leave doubt which message that is.'),
   redelivered: count,
   waitingPulls: count,
   asOf,

@@ -7,6 +7,7 @@ import type { ConnectProblem } from '#domain/session/access/errors.ts';
 import type { ClusterTag } from '#domain/session/installation/served-clusters.ts';
 import type { EngineDeps } from '#engine/deps.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { ConsumerTimesModule } from '#engine/modules/consumer-times/module.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import type { SessionHolder } from '#engine/session/session-holder.ts';
 import { systemClock } from '#engine/system-clock.ts';
@@ -164,7 +165,8 @@ function metricsOfAssets({ session }: SessionHolder, model: ClusterModel, maxSer
   const modules = session?.modules;
   if (!modules || maxSeries === 0) return [];
   const losses = modules.get(DiagnosisModule).losses.values();
-  return assetMetrics({ model, balances: modules.get(BalancesModule).book, losses }, maxSeries);
+  const behind = modules.get(ConsumerTimesModule).behind.book;
+  return assetMetrics({ model, balances: modules.get(BalancesModule).book, behind, losses }, maxSeries);
 }
 
 function processorTime(): DurationMs {

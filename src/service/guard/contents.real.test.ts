@@ -37,7 +37,10 @@ it('keeps large contents within their limits, and off the monitoring connection'
     );
     expect([(result as FetchResult).deliveries.length, (result as FetchResult).end]).toEqual([4, 'limitReached']);
     expect(await manager.consumers.info('KV_b', name)).toMatchObject({ num_ack_pending: 4, num_redelivered: 0 });
+    await manager.consumers.delete('KV_b', name);
   }
+  // Reading how far behind they are would take a part of the budget.
+  await expect.poll(() => holder.view?.model.consumers.size).toBe(0);
   const history = valueOf(await ask('keyHistory', { stream, key: 'large' })) as KeyEntry[];
   expect(history.map(({ value, isOmitted }) => isOmitted ?? value.length)).toEqual([
     ...Array<number>(4).fill(1e6),

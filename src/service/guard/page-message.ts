@@ -4,6 +4,7 @@ import { isDeclared, type TopicName } from '#contract/contract.ts';
 import { accountId, domainName, type ConsumerKey } from '#domain/base/ids.ts';
 import type { ClusterPart } from '#domain/cluster/model/cluster-part.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
+import { maxOnScreen } from '#domain/cluster/trends/behind.ts';
 import { trendKinds, trendRanges, type TrendQuery } from '#domain/cluster/trends/trend.ts';
 import type { Codec } from '#engine/codec.ts';
 import type { TopicFilter } from '#engine/protocol.ts';
@@ -12,6 +13,8 @@ import { hasAtMostValues } from './value-count.ts';
 
 const period = shape<Period>({ from: localTime, to: localTime });
 
+const consumer = v.custom<ConsumerKey>((key) => v.is(text, key));
+
 const history = shape<HistoryQuery>({
   text: v.exactOptional(text),
   part: v.exactOptional(
@@ -19,7 +22,7 @@ const history = shape<HistoryQuery>({
       server: { server },
       meta: { domain: named(domainName) },
       stream: { stream: anyStream },
-      consumer: { consumer: v.custom<ConsumerKey>((key) => v.is(text, key)) },
+      consumer: { consumer },
     }),
   ),
   account: v.exactOptional(named(accountId)),
@@ -31,6 +34,7 @@ const filter = shape<TopicFilter>({
   server: v.exactOptional(server),
   stream: v.exactOptional(anyStream),
   consumer: v.exactOptional(text),
+  onScreen: v.exactOptional(v.pipe(v.array(consumer), v.maxLength(maxOnScreen))),
   run: v.exactOptional(text),
   trend: v.exactOptional(
     shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.union([v.picklist(trendRanges), period]) }),

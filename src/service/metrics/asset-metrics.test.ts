@@ -13,7 +13,10 @@ const cluster = aCluster()
 
 function samples(maxSeries: number, losses: readonly object[] = []) {
   const { model } = new Watch().keep(cluster, 10_000).keep(cluster.kill('n3'), 20_000).replay;
-  const metrics = assetMetrics({ model, balances: { consumer: () => null }, losses: losses as Loss[] }, maxSeries);
+  const metrics = assetMetrics(
+    { model, balances: { consumer: () => null }, behind: { of: () => null }, losses: losses as Loss[] },
+    maxSeries,
+  );
   return renderMetrics([{ context: null, metrics }])
     .replaceAll('domain="",account="APP",', '')
     .match(/(?<=^conclave_).*/gm)!;

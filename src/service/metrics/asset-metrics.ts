@@ -10,6 +10,7 @@ import type {
   ReplicaModel,
   StreamModel,
 } from '#domain/cluster/model/cluster-model.ts';
+import type { Behind, BehindBook } from '#domain/cluster/trends/behind.ts';
 import type { Metric, MetricLabels } from './metrics.ts';
 
 const helps = {
@@ -21,6 +22,7 @@ const helps = {
   consumer_has_leader: 'Whether the consumer has a leader.',
   consumer_unprocessed_messages: 'Messages that were not delivered yet.',
   consumer_outstanding_acks: 'Messages that were delivered and not acknowledged.',
+  consumer_behind_seconds: 'Its oldest unfinished message is at least this old.',
   consumer_removed_unread_total: 'At least this many messages were removed before they were delivered.',
   consumer_failed_total: 'At least this many were delivered, and then given up or removed without an ack.',
 } as const;
@@ -39,16 +41,17 @@ interface ExportedAsset {
 export interface AssetSources {
   readonly model: ClusterModel;
   readonly balances: Pick<BalanceBook, 'consumer'>;
+  readonly behind: Pick<BehindBook, 'of'>;
   readonly losses: Iterable<Loss>;
 }
 
 /** Each stream and durable consumer with all its series or with none, as long as they fit into the limit. */
-export function assetMetrics({ model, balances, losses }: AssetSources, maxSeries: number): readonly Metric[] {
+export function assetMetrics({ model, balances, behind, losses }: AssetSources, maxSeries: number): readonly Metric[] {
   // The others have random names, each of which Prometheus would keep as series of its own.
   const lasting = [...model.consumers.values()].filter(({ config }) => config?.durable === true);
   const assets = [
     ...streamAssets(model, losses),
-    ...lasting.map((consumer) => consumerAsset(consumer, balances.consumer(consumer.key))),
+    ...lasting.map((consumer) => consumerAsset(consumer, balances.consumer(consumer.key), behind.of(consumer))),
   ];
   const exported: Series[] = [];
   const omitted = { stream: 0, consumer: 0 };
@@ -125,7 +128,7 @@ function ownLag({ store, byLeader }: Pick<ReplicaModel, 'store' | 'byLeader'>): 
   return store.isByLeader ? null : store.messages;
 }
 
-function consumerAsset(consumer: ConsumerModel, balance: ConsumerBalance | null): ExportedAsset {
+function consumerAsset(consumer: ConsumerModel, balance: ConsumerBalance | null, behind: Behind | null): ExportedAsset {
   const { key, stream, name, group, mark, pending, ackPending } = consumer;
   const labels = { ...labelsOf(stream), consumer: name };
   const [removed, failed] = [balance?.removedUnread.least, balance?.failed.least];
@@ -138,6 +141,7 @@ function consumerAsset(consumer: ConsumerModel, balance: ConsumerBalance | null)
       ['consumer_has_leader', labels, hasLeader(group)],
       ['consumer_unprocessed_messages', labels, pending],
       ['consumer_outstanding_acks', labels, pending === null ? null : ackPending],
+      ['consumer_behind_seconds', labels, behind && behind.least / 1000],
       ['consumer_removed_unread_total', labels, removed],
       ['consumer_failed_total', labels, failed],
     ],

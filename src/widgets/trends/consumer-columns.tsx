@@ -15,6 +15,7 @@ import { exportedTime } from '#widgets/exported.ts';
 import { Name } from '#widgets/name.tsx';
 import { provenanceLabel } from '#widgets/provenance.ts';
 import { Quantity } from '#widgets/quantity.tsx';
+import { BehindCell, behindRank } from './behind.tsx';
 import { ConsumerMark } from './consumer-mark.tsx';
 import { formatEstimate } from './forecast-text.ts';
 import { rateColumn, sparkColumn } from './trend-columns.tsx';
@@ -70,10 +71,12 @@ export function consumerColumns(t: Translate): readonly ConsumerColumn[] {
   return [
     nameColumn(t),
     streamColumn(t),
+    behindColumn(t),
     { ...count('unprocessed', t('streams:consumer.pending'), (row) => row.unprocessed), priority: 2, width: '7.75rem' },
     {
       ...sparkColumn(t, trendOf, { shadeOf }),
       width: 'minmax(7rem, 1.4fr)',
+      isOptional: true,
       compare: (a, b) => (a.trend.growth ?? 0) - (b.trend.growth ?? 0),
       value: { unprocessed_change_per_second: ({ trend }) => trend.growth },
     },
@@ -86,8 +89,8 @@ export function consumerColumns(t: Translate): readonly ConsumerColumn[] {
       value: { outstanding_acks: (row) => row.outstanding, max_ack_pending: (row) => row.maxOutstanding },
       cell: (row) => <Outstanding row={row} />,
     },
-    { ...count('redelivered', t('streams:consumer.redelivered'), (row) => row.redelivered), isOptional: true },
     lastDeliveryColumn(t),
+    { ...count('redelivered', t('streams:consumer.redelivered'), (row) => row.redelivered), isOptional: true },
     {
       ...count('waiting_pulls', t('streams:consumer.waiting'), (row) => row.waiting),
       width: '7.75rem',
@@ -140,6 +143,25 @@ function streamColumn(t: Translate): ConsumerColumn {
         <Name text={row.streamName} among="stream" className="text-text" />
       </span>
     ),
+  };
+}
+
+/** Where it is unknown or negligible, the backlog decides the order. */
+function behindColumn(t: Translate): ConsumerColumn {
+  const seconds = (ms: number | null = null) => (ms === null ? null : ms / 1000);
+  return {
+    id: 'behind',
+    header: t('trends:lane.behind'),
+    width: '6.75rem',
+    align: 'end',
+    priority: 2,
+    first: 'descending',
+    compare: (a, b) => behindRank(a) - behindRank(b) || compare(a.unprocessed ?? -1, b.unprocessed ?? -1),
+    value: {
+      behind_seconds: ({ behind }) => seconds(behind?.least),
+      behind_seconds_at_most: ({ behind }) => seconds(behind?.most),
+    },
+    cell: (row) => <BehindCell row={row} />,
   };
 }
 
@@ -207,6 +229,7 @@ function lastDeliveryColumn(t: Translate): ConsumerColumn {
     width: '7.75rem',
     align: 'end',
     priority: 3,
+    isOptional: true,
     compare: (a, b) => (a.lastDelivery ?? 0) - (b.lastDelivery ?? 0),
     value: ({ lastDelivery }) => exportedTime(lastDelivery),
     cell: (row) =>

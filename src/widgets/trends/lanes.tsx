@@ -7,6 +7,7 @@ import {
   type TrendMetric,
 } from '#domain/cluster/trends/trend.ts';
 import {
+  formatAge,
   formatBytes,
   formatBytesParts,
   formatCountParts,
@@ -19,7 +20,7 @@ import {
 import { literal } from '#text/literal.ts';
 import { formatNumber } from '#text/locale.ts';
 import { seriesShades, type Lane, type Layer, type Shade, type TimeAxis } from '#ui/time-chart/chart.ts';
-import { evenEdges, unknownPeriods } from '#ui/time-chart/geometry.ts';
+import { evenEdges, highest, unknownPeriods } from '#ui/time-chart/geometry.ts';
 import type { Translate } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
 import { seriesStyle } from './series-style.ts';
@@ -90,6 +91,22 @@ export function comparedLanes(
   return { axis, lanes };
 }
 
+/** In seconds. */
+const timeUnits = [86_400, 3600, 60] as const;
+
+/** Gives a lane of seconds the unit in which its scale has round values. */
+function inTimeUnits(lane: Lane): Lane {
+  const peak = highest(lane.layers.flatMap(({ values }) => values));
+  const unit = timeUnits.find((length) => peak >= length) ?? 1;
+  const scaled = (seconds: number | null) => (seconds === null ? null : seconds / unit);
+  return {
+    ...lane,
+    layers: lane.layers.map((one) => ({ ...one, values: one.values.map(scaled), latest: scaled(one.latest) })),
+    format: (value) => (value === null ? unknownText : value === 0 ? '0' : formatAge(value * unit * 1000)),
+    formatScale: (value) => (value === 0 ? '0' : formatAge(value * unit * 1000)),
+  };
+}
+
 /** Top to bottom. */
 function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend, axis: TimeAxis): readonly Lane[] {
   const layer = (metric: TrendMetric, label: string, shade: Shade = 'quantity'): Layer => ({
@@ -146,6 +163,7 @@ function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend, axis: 
     case 'consumer':
       return [
         { ...lane('unprocessed', units.count, t('trends:layer.messages')), isMain: true },
+        inTimeUnits(lane('behind', units.count, t('trends:layer.oldest'))),
         { ...lane('rate', units.rate, t('trends:layer.delivered')), isMain: false },
         lane('outstanding', units.count, t('trends:layer.messages')),
       ];

@@ -158,6 +158,7 @@ export type RefusalReason =
   | 'notPinned'
   /** The deliver policy does not allow starting at that sequence. */
   | 'resetNotAllowed'
+  | 'resetStartMissing'
   /** Interest retention needs every consumer to have the stream's replica count. */
   | 'consumerReplicasDiffer'
   /** The servers would take the removal for an ack of the earlier messages; see `lost-acks.ts`. */

@@ -142,7 +142,7 @@ describe('a reset', () => {
     expect(plan(command)).toMatchObject({ request: { body: '' }, effect: { to: 5 } });
     expect(plan({ ...command, sequence: 50 })).toMatchObject({ request: { body: '{"seq":50}' }, effect: { to: 50 } });
     expect(plan({ ...command, sequence: 500 }).permit).toEqual(refused('sequenceBeyond'));
-    expect(plan({ ...command, sequence: 0 }).permit).toEqual(refused('sequenceInvalid'));
+    expect(plan({ ...command, sequence: 0 }).permit).toEqual(refused('resetStartMissing'));
     expect(plan({ ...command, sequence: 5 }, reported({ deliverPolicy: 'new' })).permit).toEqual(
       refused('resetNotAllowed'),
     );

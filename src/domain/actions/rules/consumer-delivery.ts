@@ -113,7 +113,11 @@ export const consumerReset: Action<Reset> = {
         return resetRefusal(command, known, context.preflight);
       }),
       basis: consumerBasis(facts),
-      effect: { kind: 'consumerResets', to: facts && targetOf(command, facts), before: facts && progressOf(facts) },
+      effect: {
+        kind: 'consumerResets',
+        to: sequence === 0 ? null : facts && targetOf(command, facts),
+        before: facts && progressOf(facts),
+      },
       request: { tokens: tokensOf('RESET', at), body: sequence === null ? '' : jsonBody({ seq: sequence }) },
       cli: cliOf('reset', at, [], sequence === null ? [] : [`--sequence=${String(sequence)}`]),
     });
@@ -216,7 +220,7 @@ function resetRefusal(
 ): RefusalReason | null {
   // A reset to the ack floor redelivers only unacknowledged messages.
   if (sequence === null) return facts.ackPending === 0 ? 'unchanged' : null;
-  if (sequence < 1) return 'sequenceInvalid';
+  if (sequence < 1) return 'resetStartMissing';
   const least = minResetSequence(facts, preflight);
   if (least === null || compare(sequence, least) < 0) return 'resetNotAllowed';
   const isThere = facts.delivered.consumerSeq === 0 && facts.ackFloor.streamSeq === subtract(sequence, 1);

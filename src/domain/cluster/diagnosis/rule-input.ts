@@ -11,6 +11,7 @@ import type { ApiEcho } from '#domain/cluster/model/api-echo.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { FailureState } from '#domain/cluster/model/failure-state.ts';
 import type { TopologyModel } from '#domain/cluster/topology/topology-model.ts';
+import type { BehindBook } from '#domain/cluster/trends/behind.ts';
 import type { TrendHistory } from '#domain/cluster/trends/history.ts';
 import type { Comparisons } from '#domain/cluster/verification/comparison.ts';
 import type { AccountSources } from './accounts/sources.ts';
@@ -33,6 +34,8 @@ export interface RuleSources extends AccountSources {
   readonly givenUpSubjects?: readonly string[] | null;
   /** Of the whole cluster. Look up only what is in the model. */
   readonly balances: BalanceBook;
+  /** The same. */
+  readonly behind?: BehindBook | undefined;
   /** `null` for a tenant of the service. */
   readonly trends: TrendHistory | null;
   /** One reply for each process that responded. */

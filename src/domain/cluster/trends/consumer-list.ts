@@ -47,7 +47,7 @@ export function consumerList(
   for (const key of only === undefined ? model.consumersByStream.keys() : [only]) {
     const [stream, own, before] = [model.streams.get(key), model.consumersByStream.get(key), known?.streams.get(key)];
     if (stream === undefined || own === undefined) continue;
-    const inputs = [own, step, history.revisionOf(key), balances.revisionOf(key)];
+    const inputs = [own, step, history.revisionOf(key), history.behind.revisionOf(key), balances.revisionOf(key)];
     if (before && sameItems(before.inputs, inputs)) {
       streams.set(key, before);
       continue;
@@ -81,6 +81,7 @@ function rowsOf(
     const lastDelivery = lastDeliveryOf(consumer, sources[index]?.stamp ?? null, before);
     const row = rowOf(consumer, stream, {
       lastDelivery: unlessClose(before?.lastDelivery, lastDelivery, slack.lastDelivery),
+      behind: history.behind.of(consumer),
       trend: { rate, growth: growthOf(points, recent.step), spark: encodeSpark(points) },
       drain: drainByBalance(balances.consumerLedgers.get(key)) ?? drainOf(consumer, rate, change),
     });
@@ -92,6 +93,7 @@ function rowsOf(
 function isSameRow(a: ConsumerRow, b: ConsumerRow): boolean {
   return (
     a.unprocessed === b.unprocessed &&
+    a.behind === b.behind &&
     a.outstanding === b.outstanding &&
     a.redelivered === b.redelivered &&
     a.waiting === b.waiting &&
@@ -124,7 +126,7 @@ function drainByBalance(ledger: ConsumerLedger | undefined): Drain | null {
 function rowOf(
   consumer: ConsumerModel,
   stream: StreamModel,
-  { lastDelivery, trend, drain }: Pick<ConsumerRow, 'lastDelivery' | 'trend' | 'drain'>,
+  { lastDelivery, behind, trend, drain }: Pick<ConsumerRow, 'lastDelivery' | 'behind' | 'trend' | 'drain'>,
 ): ConsumerRow {
   const { key, name, mark, config, group, pending, ackPending, redelivered, waiting, delivered, ackFloor } = consumer;
   return {
@@ -140,6 +142,7 @@ function rowOf(
     isDurable: config?.durable ?? false,
     leader: group.leadership.kind === 'led' ? group.leadership.by : null,
     unprocessed: pending,
+    behind,
     outstanding: ackPending,
     maxOutstanding: config?.maxAckPending ?? null,
     redelivered,

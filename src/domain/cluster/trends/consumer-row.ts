@@ -2,6 +2,7 @@ import { approximate, type Count, type Limit } from '#domain/base/count.ts';
 import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import type { ConsumerModel, HealthMark } from '#domain/cluster/model/cluster-model.ts';
+import type { Behind } from './behind.ts';
 import type { RowTrend } from './trend.ts';
 
 /** A consumer in the list of all. Much smaller than its model, because there can be tens of thousands. */
@@ -20,6 +21,8 @@ export interface ConsumerRow {
   readonly leader: ServerName | null;
   /** `null` without a responding leader. */
   readonly unprocessed: Count | null;
+  /** `null`: unknown. */
+  readonly behind: Behind | null;
   readonly outstanding: Count;
   readonly maxOutstanding: Limit | null;
   readonly redelivered: Count;
@@ -79,7 +82,16 @@ export function drainOf(
 /** The row once it is no longer updated. */
 export function toStaleConsumerRow(row: ConsumerRow): ConsumerRow {
   const trend = { ...row.trend, rate: null, growth: null };
-  return { ...row, mark: 'unknown', state: 'unknown', leader: null, unprocessed: null, trend, drain: unknownDrain };
+  return {
+    ...row,
+    mark: 'unknown',
+    state: 'unknown',
+    leader: null,
+    unprocessed: null,
+    behind: null,
+    trend,
+    drain: unknownDrain,
+  };
 }
 
 const unknownDrain: Drain = { kind: 'unknown' };

@@ -5,6 +5,7 @@ import type { ClusterModel, ConsumerSet } from '#domain/cluster/model/cluster-mo
 import { isLeftOver } from '#domain/cluster/model/consumer-plan.ts';
 import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
 import { consumersGone } from '#domain/cluster/model/stream-consumers.ts';
+import type { BehindBook } from './behind.ts';
 import { Meter } from './meter.ts';
 import { isOlder, wasCreatedSince, type SampleSink } from './sample.ts';
 
@@ -20,6 +21,7 @@ export interface SampleRun {
 
 interface SampledStream {
   readonly reports: ConsumerSet;
+  readonly behindRevision: number | undefined;
   /** The unprocessed messages of all its consumers. */
   readonly backlog: number;
   readonly places: readonly number[];
@@ -35,6 +37,8 @@ export class ConsumerSampler {
   readonly meters = new Map<string, Meter>();
   readonly #streams = new Map<StreamKey, SampledStream>();
   #mayRepeat = false;
+
+  constructor(private readonly behind: BehindBook) {}
 
   /** Call if a sample was left out. */
   interrupt(): void {
@@ -55,14 +59,16 @@ export class ConsumerSampler {
     }
     for (const [key, reports] of consumersByStream) {
       const known = this.#streams.get(key);
-      if (this.#mayRepeat && known?.reports === reports && now - known.oldest <= maxAge) sample.repeat(known.places);
-      else this.#streams.set(key, this.#read(reports, maxAge, sample));
+      const behindRevision = this.behind.revisionOf(key);
+      const isSame = known?.reports === reports && known.behindRevision === behindRevision;
+      if (this.#mayRepeat && isSame && now - known.oldest <= maxAge) sample.repeat(known.places);
+      else this.#streams.set(key, { reports, behindRevision, ...this.#read(reports, maxAge, sample) });
     }
     this.#mayRepeat = true;
     return this.#streams;
   }
 
-  #read(reports: ConsumerSet, maxAge: DurationMs, { model, number, since, put }: SampleRun): SampledStream {
+  #read(reports: ConsumerSet, maxAge: DurationMs, { model, number, since, put }: SampleRun) {
     const places: number[] = [];
     let [backlog, oldest] = [0, Infinity];
     reports.rows.forEach((consumer, index) => {
@@ -76,7 +82,8 @@ export class ConsumerSampler {
         meter.read(delivered.consumerSeq, stamp, maxAge);
         meter.unprocessed = approximate(pending);
         meter.rank((meter.rate || 0) + meter.unprocessed / backlogSeconds, number - meter.sample);
-        places.push(put('consumer', key, [meter.rate, meter.unprocessed, approximate(ackPending)]));
+        const behind = (this.behind.of(consumer)?.least ?? NaN) / 1000;
+        places.push(put('consumer', key, [meter.rate, meter.unprocessed, approximate(ackPending), behind]));
       }
       meter.sample = number;
       // A new consumer has no leader at first, which must not interrupt the totals.
@@ -87,6 +94,6 @@ export class ConsumerSampler {
       backlog += isOld ? NaN : awaited;
     });
     // The copy has no spare room.
-    return { reports, backlog, places: places.slice(), oldest };
+    return { backlog, places: places.slice(), oldest };
   }
 }

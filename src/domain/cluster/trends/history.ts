@@ -2,6 +2,7 @@ import type { StreamKey } from '#domain/base/ids.ts';
 import { localMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { availableStreams, unavailableStreams } from '#domain/cluster/model/summary.ts';
+import { BehindBook } from './behind.ts';
 import type { Meter } from './meter.ts';
 import type { SampleSink } from './sample.ts';
 import { knowsNoStream, Sampler, type StreamTrouble } from './sampler.ts';
@@ -57,14 +58,19 @@ export class TrendHistory {
   version = 0;
   /** When a sample was last due. */
   asOf = localMs(0);
-  readonly #sampler = new Sampler();
+  readonly #sampler: Sampler;
   #rowSteps: Partial<ByKind<DurationMs>> = {};
   #trouble = noTrouble;
   #samples = 0;
   /** When the first sample was taken that the 14 days lack. */
   #unfoldedSince: number | null = null;
 
-  constructor(private readonly keepsWeeks = false) {}
+  constructor(
+    private readonly keepsWeeks = false,
+    readonly behind = new BehindBook(),
+  ) {
+    this.#sampler = new Sampler(behind);
+  }
 
   /** When the oldest sample that is still kept was taken; `null` before the first. */
   get since(): LocalMs | null {

@@ -5,6 +5,7 @@ import { reportedStreams } from '#domain/cluster/assembly/reports.ts';
 import type { ClusterModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
 import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import type { BehindBook } from './behind.ts';
 import { ConsumerSampler, type SampleRun } from './consumer-sampler.ts';
 import { Meter } from './meter.ts';
 import { isOlder, wasCreatedSince, type SampleSink } from './sample.ts';
@@ -26,13 +27,18 @@ interface Sums {
 
 /** Reads the values that the history records from a model. */
 export class Sampler {
-  readonly consumers = new ConsumerSampler();
-  readonly meters = { stream: new Map<string, Meter>(), consumer: this.consumers.meters } as const;
+  readonly consumers: ConsumerSampler;
+  readonly meters: Readonly<Record<'stream' | 'consumer', Map<string, Meter>>>;
   #sample = 0;
   /** When the first sample was taken. */
   #since: number | null = null;
   /** The accounts that had a rate in the last sample. A stream of theirs that has none is new or has just come back. */
   readonly #warm = new Set<AccountId>();
+
+  constructor(behind: BehindBook) {
+    this.consumers = new ConsumerSampler(behind);
+    this.meters = { stream: new Map(), consumer: this.consumers.meters };
+  }
 
   sample(model: ClusterModel, trouble: StreamTrouble, put: SampleSink, repeat: SampleRun['repeat']): void {
     this.#sample += 1;

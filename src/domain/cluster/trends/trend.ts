@@ -6,7 +6,7 @@ import { historyLength } from '#domain/cluster/model/history-query.ts';
 /**
  * What is recorded for each kind of subject. `rate`: messages per second stored, or delivered by a consumer; a server
  * counts the streams that it leads. `storage`: bytes. `cpu`: per cent of one core, for the cluster its servers' mean.
- * `available` counts streams, and `responding` servers.
+ * `available` counts streams, and `responding` servers. `behind`: seconds, at least.
  */
 export const trendMetrics = {
   cluster: [
@@ -23,7 +23,7 @@ export const trendMetrics = {
   account: ['rate', 'storage', 'unprocessed'],
   server: ['rate', 'storage', 'cpu', 'memory', 'connections'],
   stream: ['rate', 'storage', 'unprocessed'],
-  consumer: ['rate', 'unprocessed', 'outstanding'],
+  consumer: ['rate', 'unprocessed', 'outstanding', 'behind'],
 } as const;
 
 export const trendKinds = ['cluster', 'account', 'server', 'stream', 'consumer'] as const;

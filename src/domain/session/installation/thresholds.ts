@@ -114,6 +114,7 @@ export const thresholdTable = {
   'min-sources': count(0),
   'max-sources': count(0),
   'unprocessed-critical': count(0),
+  'behind-critical': duration(0, 's'),
   'outstanding-ack-critical': count(0),
   'redelivery-critical': count(0),
   'waiting-critical': count(0),

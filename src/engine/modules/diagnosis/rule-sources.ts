@@ -45,6 +45,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       demotedUser: context.demotedUser(),
       stateFault: engine.stateFault?.() ?? null,
       thresholds: request.thresholds ?? {},
+      behind: trends.history.behind,
       trends: trends.history,
       varz: varz.read(model.now, model.link === 'live' && collector.isVisible),
       comparisons: modules.get(ComparisonsModule).all,

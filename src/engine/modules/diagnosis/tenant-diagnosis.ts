@@ -58,6 +58,7 @@ export class TenantDiagnosis {
       facts: facts(),
       thresholds: all.thresholds,
       balances: all.balances,
+      behind: all.behind,
       comparisons: all.comparisons,
       heldStreams: all.heldStreams,
       trends: null,

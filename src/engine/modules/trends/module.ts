@@ -3,6 +3,7 @@ import { TrendHistory } from '#domain/cluster/trends/history.ts';
 import type { WatchedTopic } from '#engine/serving/watch-board.ts';
 import type { EngineModule, ModuleContext, TopicReaders } from '#engine/session/module.ts';
 import { BalancesModule } from '#engine/modules/balances/module.ts';
+import { ConsumerTimesModule } from '#engine/modules/consumer-times/module.ts';
 import { TenantTrends } from './tenant-trends.ts';
 import { TrendView } from './trend-view.ts';
 
@@ -12,7 +13,8 @@ export class TrendsModule implements EngineModule {
   readonly #view: TrendView;
 
   constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector' | 'modules' | 'engine'>) {
-    this.history = new TrendHistory(context.engine.history !== null);
+    const { behind } = context.modules.get(ConsumerTimesModule);
+    this.history = new TrendHistory(context.engine.history !== null, behind.book);
     const balances = context.modules.get(BalancesModule).book;
     const account = context.tenancy?.account.id;
     this.#view =

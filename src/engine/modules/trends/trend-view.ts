@@ -55,8 +55,10 @@ export class TrendView {
   }
 
   consumers(model: ClusterModel, stream: StreamKey | undefined): ReadonlyMap<ConsumerKey, ConsumerRow> {
-    return this.#consumers.get(stream ?? '', [this.history.version, model.consumers], (known) =>
-      consumerList(this.history, this.balances, model, stream, known),
+    return this.#consumers.get(
+      stream ?? '',
+      [this.history.version, this.history.behind.version, model.consumers],
+      (known) => consumerList(this.history, this.balances, model, stream, known),
     ).rows;
   }
 

@@ -121,6 +121,7 @@ export default {
   systemMade: 'The servers created this stream or consumer for internal use and manage it themselves.',
   untilPassed: 'That time is in the past, according to the server’s clock.',
   notPinned: 'The group is not pinned to any client.',
+  resetStartMissing: 'Enter where delivery restarts.',
   resetNotAllowed: 'The consumer’s deliver policy does not allow it to start at this sequence.',
   consumerReplicasDiffer:
     'Interest retention needs every consumer to have as many replicas as the stream. Change the replicas of its consumers first.',

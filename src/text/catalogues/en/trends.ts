@@ -22,6 +22,7 @@ export default {
   since_service: 'Recording since {{time}}',
   recentOnly: 'only the busiest keep more than 10 min',
   lane: {
+    behind: 'Behind by',
     rate: 'Messages/s',
     unprocessed: 'Unprocessed',
     storage: 'Storage',
@@ -32,6 +33,7 @@ export default {
     outstanding: 'Outstanding acks',
   },
   layer: {
+    oldest: 'oldest unfinished',
     stored: 'stored',
     delivered: 'delivered',
     led: 'stored as leader',
@@ -75,6 +77,11 @@ export default {
     deliveredRate: 'Delivered/s',
     growth: 'Growth/h',
     drain: 'Drained in',
+  },
+  behind: {
+    unknown: 'Not read. Conclave must be able to read the stream’s messages.',
+    atLeast: 'The servers do not say which message is the oldest unfinished one.',
+    between: 'Between {{least}} and {{most}}. The servers do not say which message is the oldest unfinished one.',
   },
   drain: {
     empty: 'drained',

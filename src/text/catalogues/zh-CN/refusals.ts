@@ -101,6 +101,7 @@ export default {
   systemMade: '此流或消费者由服务器创建并自行管理，仅供内部使用。',
   untilPassed: '按服务器时钟，该时间已过。',
   notPinned: '该组未固定到任何客户端。',
+  resetStartMissing: '请输入重新开始投递的位置。',
   resetNotAllowed: '消费者的投递策略不允许从此序列号开始。',
   consumerReplicasDiffer: '“兴趣”保留策略要求每个消费者的副本数与流相同。请先更改消费者的副本数。',
   acksOutstanding:

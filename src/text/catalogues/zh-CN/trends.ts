@@ -21,6 +21,7 @@ export default {
   since_service: '自 {{time}} 起记录',
   recentOnly: '只有最繁忙的才会保留 10 分钟以上',
   lane: {
+    behind: '落后时长',
     rate: '消息/秒',
     unprocessed: '未处理',
     storage: '存储',
@@ -31,6 +32,7 @@ export default {
     outstanding: '待确认',
   },
   layer: {
+    oldest: '最早的未完成消息',
     stored: '已存储',
     delivered: '已投递',
     led: '作为领导者存储',
@@ -72,6 +74,11 @@ export default {
     deliveredRate: '投递/秒',
     growth: '每小时增长',
     drain: '预计处理完',
+  },
+  behind: {
+    unknown: '未读取。Conclave 需要能够读取该流的消息。',
+    atLeast: '服务器未说明哪条消息是最早的未完成消息。',
+    between: '介于 {{least}} 和 {{most}} 之间。服务器未说明哪条消息是最早的未完成消息。',
   },
   drain: {
     empty: '已处理完',

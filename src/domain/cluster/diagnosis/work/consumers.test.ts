@@ -17,6 +17,7 @@ import { accountId, consumerKey, consumerName, domainName, streamKey, streamName
 import type { ReportedConsumer, ReportedConsumerConfig } from '#domain/replies/jsz.ts';
 import { groupByCause } from '#domain/cluster/diagnosis/causes.ts';
 import type { FailureAdvisory } from '#domain/cluster/diagnosis/rule-input.ts';
+import { BehindBook } from '#domain/cluster/trends/behind.ts';
 import { workRules } from './rules.ts';
 
 type Change = Partial<ReportedConsumer>;
@@ -304,6 +305,29 @@ describe('the thresholds of nats server check consumer', () => {
         .find('consumerThreshold');
     expect(find(crossed)?.values).toMatchObject({ setting });
     expect(find(kept)).toBeUndefined();
+  });
+});
+
+describe('the threshold on how far behind a consumer is', () => {
+  const state = (least: number | null, settings: Record<string, string> = {}, pending = 5) => {
+    const cluster = consumer({ pending }, { other: monitored({ 'behind-critical': '1m', ...settings }) });
+    const behind = Object.assign(new BehindBook(), { of: () => (least === null ? null : { least, most: null }) });
+    return (ms: number, elapsed: number) => ({ ...cluster(ms, elapsed), sources: { behind } });
+  };
+  const after = (...states: ReturnType<typeof state>[]) =>
+    states.reduce((watch, one) => watch.keep(one, 60_000), new Watch(workRules)).find('consumerThreshold');
+
+  it('is crossed by the lower bound, and neither raised nor ended by what is unknown', () => {
+    expect(after(state(60_000))?.values).toMatchObject({ setting: 'behind-critical', actual: { duration: 60_000 } });
+    expect(after(state(59_000), state(null))).toBeUndefined();
+    expect(after(state(60_000), state(null))).toMatchObject({ phase: 'open' });
+    expect(after(state(60_000), state(1000))).toBeUndefined();
+  });
+
+  it('keeps no other threshold’s finding open', () => {
+    const other = { 'unprocessed-critical': '100' };
+    expect(after(state(null, other, 100))).toBeDefined();
+    expect(after(state(null, other, 100), state(null, other))).toBeUndefined();
   });
 });
 

@@ -82,8 +82,19 @@ const failuresOf = groupedOnce(
   ({ consumer }) => consumerPlace(consumer).stream,
 );
 
-function inputsOf({ balances, failedMessages }: RuleInput, { key, config, group }: StreamModel, own: ConsumerSet) {
-  return [own, config, group.leadership.kind, balances.revisionOf(key), failuresOf(failedMessages, key).at(-1)];
+function inputsOf(
+  { balances, behind, failedMessages }: RuleInput,
+  { key, config, group }: StreamModel,
+  own: ConsumerSet,
+) {
+  return [
+    own,
+    config,
+    group.leadership.kind,
+    balances.revisionOf(key),
+    behind?.revisionOf(key),
+    failuresOf(failedMessages, key).at(-1),
+  ];
 }
 
 /** The id of the one finding for many rows of an account. */

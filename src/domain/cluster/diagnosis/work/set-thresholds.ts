@@ -46,6 +46,7 @@ export function streamThresholds(): FindingRule {
 
 const consumerSettings = [
   'unprocessed-critical',
+  'behind-critical',
   'outstanding-ack-critical',
   'redelivery-critical',
   'waiting-critical',
@@ -53,9 +54,11 @@ const consumerSettings = [
   'last-delivery-critical',
 ] as const;
 type ConsumerSetting = (typeof consumerSettings)[number];
+/** It keeps which threshold was crossed. */
+type ConsumerCase = Case<ConsumerModel, ConsumerSetting>;
 
 export function consumerThresholds(): FindingRule {
-  return eachConsumer<never>('consumerThreshold', (one) => {
+  return eachConsumer<ConsumerSetting>('consumerThreshold', (one) => {
     const { row, stream, sources } = one;
     if (!one.hasMetadata && !consumerSettings.some((name) => name in sources.thresholds)) return null;
     const values =
@@ -64,14 +67,17 @@ export function consumerThresholds(): FindingRule {
       countCheck(one, 'redelivery-critical', approximate(row.redelivered)) ??
       countCheck(one, 'waiting-critical', approximate(row.waiting)) ??
       ageCheck(one, 'last-ack-critical', row.ackFloor.lastActive) ??
-      ageCheck(one, 'last-delivery-critical', row.delivered.lastActive);
-    if (values === null) return unpinned(one);
+      ageCheck(one, 'last-delivery-critical', row.delivered.lastActive) ??
+      behindCheck(one);
+    if (values === 'unknown' && one.earlier === 'behind-critical') return values;
+    if (values === null || values === 'unknown') return unpinned(one);
+    one.kept = values.setting;
     const causedBy = standstillIds(row, stream);
     return { code: 'consumerThreshold', severity: 'P2', values, holdFor: confirmed, causedBy };
   });
 }
 
-function unpinned(one: Case<ConsumerModel>): Verdict | null {
+function unpinned(one: ConsumerCase): Verdict | null {
   const { row, stream } = one;
   if (monitorSwitch('pinned', row.config, stream.config) !== true) return null;
   const groups = row.config?.other['priority_groups'];
@@ -88,13 +94,22 @@ function unpinned(one: Case<ConsumerModel>): Verdict | null {
   };
 }
 
-function countCheck(one: Case<ConsumerModel>, setting: ConsumerSetting, actual: number) {
+function countCheck(one: ConsumerCase, setting: ConsumerSetting, actual: number) {
   const limit = one.threshold(setting);
   return limit > 0 && one.reaches(actual, limit) ? { setting, actual, limit } : null;
 }
 
+function behindCheck(one: ConsumerCase) {
+  const setting: ConsumerSetting = 'behind-critical';
+  const limit = one.threshold(setting);
+  if (limit <= 0) return null;
+  const actual = one.sources.behind?.of(one.row)?.least;
+  if (actual === undefined) return 'unknown';
+  return one.reaches(actual, limit) ? { setting, actual: { duration: actual }, limit: { duration: limit } } : null;
+}
+
 /** A new leader does not know these times, so they count from when it took over at the earliest. */
-function ageCheck(one: Case<ConsumerModel>, setting: ConsumerSetting, last: ServerMs | null) {
+function ageCheck(one: ConsumerCase, setting: ConsumerSetting, last: ServerMs | null) {
   const limit = one.threshold(setting);
   const { created, group } = one.row;
   if (limit <= 0 || group.leadership.kind !== 'led') return null;
