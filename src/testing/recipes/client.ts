@@ -9,7 +9,7 @@ import type { BareServer } from './servers.ts';
 export type ClientLogin = Readonly<Partial<Record<'user' | 'pass' | 'auth_token' | 'jwt' | 'seed', string>>>;
 
 /** Sends a request, and resolves with the JSON reply, `closed` or `silent`. */
-export type StayingClient = (subject: string, body?: object, timeoutMs?: number) => Promise<unknown>;
+export type StayingClient = (subject: string, body?: object | string, timeoutMs?: number) => Promise<unknown>;
 
 /** A client that never reconnects, so that any reply proves that its connection has survived. */
 export async function clientOf(server: BareServer, { seed, ...login }: ClientLogin): Promise<StayingClient> {
@@ -29,10 +29,10 @@ export async function clientOf(server: BareServer, { seed, ...login }: ClientLog
     if (operation === 'MSG') lines.once('line', (payload) => replies.emit(subject, payload));
   });
   return (subject, body = {}, timeoutMs = 15_000) => {
-    const [replyTo, text] = [`${inbox}.${crypto.randomUUID()}`, JSON.stringify(body)];
+    const [replyTo, text] = [`${inbox}.${crypto.randomUUID()}`, typeof body === 'string' ? body : JSON.stringify(body)];
     socket.write(`PUB ${subject} ${replyTo} ${Buffer.byteLength(text)}\r\n${text}\r\n`);
     const reply = once(replies, replyTo, { signal: AbortSignal.timeout(timeoutMs) }).then(
-      (payload): unknown => JSON.parse(String(payload)),
+      (payload): unknown => JSON.parse(String(payload) || 'null'),
       () => 'silent',
     );
     return Promise.race([reply, closed]);
