@@ -176,5 +176,10 @@ describeLines('2.10')('live subjects on nats-server %s', (line) => {
       isAtLeast(cluster.version, 2, 11) ? { isWhole: true, streams: 1 } : { kind: 'refused' },
     );
     expect(await stored()).toBe(0);
+    const manager = await outside.jetstreamManager();
+    await manager.streams.add({ name: '$MQTT_sess', subjects: ['sessions'] });
+    onTestFinished(() => manager.streams.delete('$MQTT_sess').then(() => undefined));
+    const again = () => own.value('trace', { account: stream!.account, subject: 'log.a' });
+    await expect.poll(again, { timeout: 30_000, interval: 500 }).toMatchObject({ kind: 'refused' });
   });
 });

@@ -1,4 +1,5 @@
 import type { QueryingPage } from '#domain/account/querying-page.ts';
+import { isSystemMade } from '#domain/base/system-streams.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import { hasFeature } from '#domain/base/version.ts';
 import {
@@ -19,7 +20,7 @@ import { destinationOf, sendAndListen } from './send.ts';
 const wait: DurationMs = 3000;
 const maxReports = 500;
 
-/** Has the servers report the way that a message would take. None of them delivers or stores it. */
+/** Has the servers report the way that a message would take. None of them stores it, or delivers it to a NATS client. */
 export async function trace(
   deps: PipelineDeps,
   args: TraceArgs,
@@ -35,7 +36,12 @@ export async function trace(
   if (transport.server === null) return err({ kind: 'notLive' });
   // An older server would deliver it. A newer one passes it on to no older one, and reports that.
   // https://github.com/nats-io/nats-server/blob/v2.15.4/server/client.go#L3956-L3970
-  if (!hasFeature(transport.server.version, 'traces')) return ok({ kind: 'refused' });
+  if (!hasFeature(transport.server.version, 'traces')) return ok({ kind: 'refused', why: 'oldServer' });
+  // Servers call the subscriptions of MQTT sessions as they call their own, whether or not it is a trace.
+  // https://github.com/nats-io/nats-server/blob/v2.15.4/server/client.go#L3983
+  const streams = [...(deps.model()?.streams.values() ?? [])];
+  if (streams.some(({ key, account }) => account === args.account && isSystemMade(key)))
+    return ok({ kind: 'refused', why: 'mqtt' });
   const reports: TraceReport[] = [];
   const sent = await sendAndListen(deps, admitted.value.sender, destination.value, {
     message: (inbox) => ({
@@ -55,6 +61,6 @@ export async function trace(
   });
   if (!sent.ok) return sent;
   if (service?.tenant === undefined) return ok({ kind: 'traced', reports });
-  const ownStreams = [...(deps.model()?.streams.values() ?? [])].map(({ name }) => name);
+  const ownStreams = streams.map(({ name }) => name);
   return ok({ kind: 'traced', reports: tenantTrace(reports, args.account, ownStreams) });
 }

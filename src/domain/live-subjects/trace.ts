@@ -39,8 +39,8 @@ export interface TraceReport {
 
 export type TraceOutcome =
   | { readonly kind: 'traced'; readonly reports: readonly TraceReport[] }
-  /** Nothing was sent, because the server that would get it is too old for traces. */
-  | { readonly kind: 'refused' };
+  /** Nothing was sent, because the server is too old for traces, or would deliver one to clients of MQTT. */
+  | { readonly kind: 'refused'; readonly why: 'oldServer' | 'mqtt' };
 
 /** Whether the message has gone on to another server, which owes a report. */
 export const isSentOn = ({ hop, error }: TraceEvent) => hop !== '' && error === '';

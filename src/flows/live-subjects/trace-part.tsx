@@ -58,7 +58,7 @@ function Outcome({ subject, at, result }: Traced) {
   if (result.value.kind === 'refused')
     return (
       <Notice tone="warn" announce title={t('live-subjects:trace.refused')}>
-        {t('live-subjects:trace.refusedBody')}
+        {t(`live-subjects:trace.why.${result.value.why}`)}
       </Notice>
     );
   return <TraceDrawing subject={subject} at={at} reports={result.value.reports} />;

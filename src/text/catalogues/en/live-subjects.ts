@@ -91,7 +91,7 @@ export default {
   },
   trace: {
     tab: 'Trace',
-    lead: 'See the way that a message would take. Nothing is delivered or stored.',
+    lead: 'See the way that a message would take. No NATS client gets it, and no stream stores it.',
     entry: 'Trace a subject',
     entryFor: 'Trace {{subject}}',
     words: 'trace path hops',
@@ -99,8 +99,11 @@ export default {
     tracing: 'Tracing…',
     deniedBody:
       'The user must be allowed to publish to the subject. Newer servers also require that for its own inbox, to which they send their reports.',
-    refused: 'Nothing was sent: the server that Conclave is connected to is older than 2.11',
-    refusedBody: 'It would take the trace for an ordinary message. Connect to a newer server.',
+    refused: 'Nothing was sent',
+    why: {
+      oldServer: 'Conclave’s server is older than 2.11, and would deliver the trace. Connect to a newer server.',
+      mqtt: 'This account has MQTT sessions, whose clients would get the trace as an empty message. Watch the subject instead.',
+    },
     title: 'The way of {{subject}}',
     arrives: 'The message would arrive',
     unheard: 'No stream or subscriber would get the message',
