@@ -19,9 +19,11 @@ interface Report extends Partial<ReportedConsumerConfig> {
   readonly floor?: readonly [number, number];
   readonly pending?: number | null;
   readonly lastSeq?: number;
+  /** Its leader was cut off after the report before. */
+  readonly wasSilent?: true;
 }
 
-function rowOf({ at, floor = at, pending = 0, lastSeq: _, ...config }: Report): ConsumerModel {
+function rowOf({ at, floor = at, pending = 0, lastSeq: _, wasSilent: __, ...config }: Report): ConsumerModel {
   const position = ([consumerSeq, streamSeq]: Report['at']) => ({ consumerSeq, streamSeq, lastActive: null });
   const figures = { delivered: position(at), ackFloor: position(floor), ackPending: at[0] - floor[0], pending };
   return { ...base, ...figures, created, config: { ...base.config!, ...config } };
@@ -33,7 +35,10 @@ function fate(reports: readonly Report[], evidence: Partial<FateEvidence> = {}) 
   for (const [index, report] of reports.entries()) {
     const point = { row: rowOf(report), at: localMs(10_000 * (index + 1)) };
     const lastSeq = report.lastSeq ?? report.at[1] + (report.pending ?? 0);
-    followed = { ...point, course: courseAt({ ...point, lastSeq }, followed) };
+    followed = {
+      ...point,
+      course: courseAt({ ...point, lastSeq }, followed && { ...followed, wasSilent: !!report.wasSilent }),
+    };
   }
   const found = fateOf(
     { stream: base.stream, seq: 5, subject: 'q.a', time: stored },
@@ -71,6 +76,8 @@ it.each<[string, string, readonly Report[], Partial<FateEvidence>?]>([
   ['unwatched', 'the first report is past it', [past]],
   ['advisories', 'none arrive', [before, past], { completeSince: null }],
   ['advisories', 'some were missed', [before, past], { completeSince: localMs(25_000) }],
+  ['advisories', 'the floor has passed it while its leader was cut off', [before, { ...past, wasSilent: true }]],
+  ['acknowledged', 'its leader was cut off only later', [before, past, { at: [12, 12], wasSilent: true }]],
   ['purge', 'a rollup may have moved the consumer', [before, past], { mayBePurged: true }],
   [
     'acknowledged',

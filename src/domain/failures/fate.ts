@@ -108,6 +108,7 @@ export function fateOf(message: FateSubject, evidence: FateEvidence): Fate {
 /** The floor passes a message that fails as it passes one that is acknowledged. Only the advisory differs. */
 function finished({ seq }: FateSubject, { row, course, ledger, completeSince, storedAt }: FateEvidence): Fate {
   if (completeSince === null || completeSince > Math.max(course.since, storedAt)) return unknown('advisories');
+  if (course.unheard && seq > course.unheard.after && seq <= course.unheard.upTo) return unknown('advisories');
   // To the server, terminating a message is an ack, which with this policy covers the earlier ones.
   const isCovered = row.config?.ackPolicy === 'all' && ledger.hasTerminatedAfter(row.key, seq);
   return isCovered ? unknown('laterTerminated') : { state: 'acknowledged' };

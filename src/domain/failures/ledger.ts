@@ -88,9 +88,11 @@ export class FailureLedger {
     return this.#books.has(consumer);
   }
 
+  /** How a message failed before its copy did is not kept, so that counts too. */
   hasTerminatedAfter(consumer: ConsumerKey, sequence: Count): boolean {
     for (const one of this.#books.get(consumer)?.bySequence.values() ?? [])
-      if (one.event === 'messageTerminated' && one.sequence > sequence) return true;
+      if ([...one.earlier, ...(one.event === 'messageTerminated' ? [one.sequence] : [])].some((at) => at > sequence))
+        return true;
     return false;
   }
 

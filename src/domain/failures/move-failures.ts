@@ -28,6 +28,6 @@ export function moveFailures(ledger: FailureLedger, { from, to, lastSeq, retenti
     const moved = { stream: to, account: streamPlace(to).account, consumer, kept: null, id: undefined };
     const sent = isSent(attempt) && attempt.via === from ? { ...attempt, via: to } : attempt;
     if (ledger.find(consumer, sequence) === undefined) ledger.add({ ...failure, ...moved, attempt: sent });
-    ledger.drop(failure);
+    ledger.forget(failure);
   }
 }

@@ -106,7 +106,11 @@ export class BalanceBook {
     const ledgers = reports.rows
       .map((row, index) => {
         const source = reports.sources[index];
-        if (source == null || row.pending === null) return undefined;
+        if (source == null || row.pending === null) {
+          const silent = this.#consumers.get(row.key);
+          if (silent) silent.wasSilent = true;
+          return undefined;
+        }
         const ledger = this.#enterConsumer(row, source, ofStream);
         const isEntered = ledger !== undefined && ledger.latest.stamp.at >= source.stamp.at;
         if (!isEntered || ledger.ahead > 0 || row.delivered.streamSeq > lastSeq) unsettled += 1;

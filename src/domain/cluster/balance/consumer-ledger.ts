@@ -38,6 +38,8 @@ export class ConsumerLedger {
   failingNearLimit: Pick<ConsumerReading, 'row' | 'stamp'> | null = null;
   /** The first reading from its present leader, if it had another. */
   electedAt: LocalMs | null = null;
+  /** It has had no responding leader since the latest reading. */
+  wasSilent = false;
   ahead = 0;
   /** Of its unprocessed messages, those that it cannot finish by the next reading at its present pace. */
   standing: number;
@@ -75,7 +77,7 @@ export class ConsumerLedger {
 
   /** Its latest report, and its course up to there. */
   get followed() {
-    return { row: this.latest.row, at: this.latest.stamp.at, course: this.#course };
+    return { row: this.latest.row, at: this.latest.stamp.at, course: this.#course, wasSilent: this.wasSilent };
   }
 
   /** Figures cannot be compared across a re-creation, a reset or a change of the filter. */
@@ -125,6 +127,7 @@ export class ConsumerLedger {
     if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = lastDeliveryAt(now);
     this.#unheld = this.#unheldAt(now);
     this.#course = courseOf(now, this);
+    this.wasSilent = false;
     this.latest = now;
   }
 

@@ -2,6 +2,7 @@ import { max, min, subtract, type Count } from '#domain/base/count.ts';
 import { deepEqual } from '#domain/base/equality.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
+import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
 import { excess } from './bounds.ts';
 
 /** The part of its stream that a consumer has been seen to work through, without a jump and with one filter. */
@@ -14,6 +15,8 @@ export interface Course {
   readonly editedUpTo: Count;
   /** It has gone back since this time, so what failed before may have been delivered again. */
   readonly resetSince: LocalMs | null;
+  /** It may have finished these messages while its leader, and so its advisories, did not reach Conclave. */
+  readonly unheard?: { readonly after: Count; readonly upTo: Count };
 }
 
 /** A consumer's report, when it was received, and its stream's last sequence then or later. */
@@ -26,7 +29,7 @@ export interface CoursePoint {
 /** The same course for as long as the consumer keeps to it. A reset has no advisory, so only the figures tell. */
 export function courseAt(
   { row, at, lastSeq }: CoursePoint,
-  earlier: (Omit<CoursePoint, 'lastSeq'> & { readonly course: Course }) | undefined,
+  earlier: (Omit<CoursePoint, 'lastSeq'> & { readonly course: Course; readonly wasSilent?: boolean }) | undefined,
 ): Course {
   const position = row.delivered.streamSeq;
   // The position may stay behind the messages that the filter has left out, and they are not looked at again.
@@ -36,7 +39,9 @@ export function courseAt(
   if (earlier?.row.created !== row.created)
     return { after: startAt(furthest), since: at, editedUpTo: 0, resetSince: null };
 
-  const { course, row: before } = earlier;
+  const { row: before } = earlier;
+  const after = earlier.course.unheard?.after ?? floorOf(before) ?? 0;
+  const course = earlier.wasSilent ? { ...earlier.course, unheard: { after, upTo: position } } : earlier.course;
   const isReset =
     position < before.delivered.streamSeq ||
     row.delivered.consumerSeq < before.delivered.consumerSeq ||
