@@ -7,11 +7,11 @@ import { readBatch, unasked } from '#commands/account/content-access.ts';
 import { requestMessageHead } from '#commands/asset-preflight.ts';
 import type { PipelineDeps } from '#commands/deps.ts';
 import { bodyOf } from './message.ts';
-import { mayCloseLink } from './request-message.ts';
+import { isInOtherDomain } from './request-message.ts';
 
 /**
  * The first match from a sequence on, without its headers and body. It is for polls, so it sends nothing that the user's
- * permissions deny or that could close a leaf node connection.
+ * permissions deny, and nothing to another domain, where a large reply would close a leaf node connection.
  */
 export async function nextMessageHead(
   deps: PipelineDeps,
@@ -24,6 +24,6 @@ export async function nextMessageHead(
   const request = { subject, body: bodyOf({ seq, next_by_subj: filter }) };
   const over = deps.senders.over(place.account, request);
   if (deps.senders.refusal({ ...request, ...(over !== null && { over }) }) !== null) return err({ kind: 'noAccess' });
-  if (await mayCloseLink(deps, stream)) return err({ kind: 'tooLargeForLeaf' });
+  if (isInOtherDomain(deps, place)) return err({ kind: 'tooLargeForLeaf' });
   return readBatch(deps, unasked, stream, (apart) => requestMessageHead(apart, place, request.body), 0);
 }

@@ -102,7 +102,7 @@ async function askLeader<Value>(deps: PipelineDeps, place: StreamAddress, { body
 }
 
 /** Only another domain is named in the prefix. */
-function isInOtherDomain(deps: PipelineDeps, { account, domain }: StreamAddress): boolean {
+export function isInOtherDomain(deps: PipelineDeps, { account, domain }: StreamAddress): boolean {
   return deps.apiPrefix(account, domain)?.at(-2) === domain;
 }
 

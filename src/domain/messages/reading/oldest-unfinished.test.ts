@@ -53,6 +53,11 @@ it.each([
   expect(await oldestUnfinished(one, find, 16)).toEqual({ earliest, latest: last });
 });
 
+it('does not doubt a gap above the floor that only the filter explains', async () => {
+  const filtered = consumer(holding, { ...limited, filterSubjects: ['a'] });
+  expect(await oldestUnfinished(filtered, find, 16, false)).toEqual({ earliest: 40, latest: 40 });
+});
+
 it('does not guess', async () => {
   expect(await oldestUnfinished(consumer({ created: 95 }, latest), find, 16)).toBeNull();
   expect(await oldestUnfinished(consumer({}, { filterSubjects: ['b', 'c'] }), find, 1)).toBeNull();

@@ -25,11 +25,13 @@ export interface StoredBetween {
  * one without moving its floor. `null`: unknown.
  *
  * @param maxFilters how many filters may be tried one by one
+ * @param mayLackAny whether the stream may have removed a message above the ack floor
  */
 export async function oldestUnfinished(
   consumer: ConsumerModel,
   find: FindMessage,
   maxFilters: number,
+  mayLackAny = true,
 ): Promise<StoredBetween | null> {
   const { config, delivered, ackPending } = consumer;
   if (config === null) return null;
@@ -43,7 +45,7 @@ export async function oldestUnfinished(
     if (found === undefined) return null;
     earliest = found?.time ?? Infinity;
     const isAtBound = found !== null && ackPending > 0 && found.sequence >= bound;
-    if (found === null || isAtBound || !mayBePassed(consumer, found)) return { earliest, latest: earliest };
+    if (found === null || isAtBound || !mayBePassed(consumer, found, mayLackAny)) return { earliest, latest: earliest };
   }
   const later = ackPending > 0 ? await first(bound) : undefined;
   return later === undefined ? null : { earliest, latest: later?.time ?? Infinity };
@@ -57,11 +59,12 @@ export async function oldestUnfinished(
 function mayBePassed(
   { config, created, delivered, ackFloor, ackPending, redelivered }: ConsumerModel,
   { time, sequence }: FoundMessage,
+  mayLackAny: boolean,
 ): boolean {
   if (config?.deliverPolicy === 'last_per_subject' && time <= (created ?? Infinity)) return true;
   if (config?.maxDeliver === 'unlimited' || ackPending === 0) return false;
   if (subtract(delivered.consumerSeq, ackFloor.consumerSeq) === ackPending) return false;
-  return config?.maxDeliver === 1 || redelivered > 0 || sequence !== add(ackFloor.streamSeq, 1);
+  return config?.maxDeliver === 1 || redelivered > 0 || (mayLackAny && sequence !== add(ackFloor.streamSeq, 1));
 }
 
 /** A request takes one filter. With several, the very next message often matches one of them. */

@@ -11,7 +11,7 @@ const config = { filterSubjects: [], deliverPolicy: 'all', maxDeliver: 'unlimite
 /** Its oldest message has the sequence `pending`. */
 function consumer(pending: number, more: object = {}): ConsumerModel {
   const position = { streamSeq: pending - 1, consumerSeq: 0 };
-  const figures = { pending, ackPending: 0, delivered: position, ackFloor: position };
+  const figures = { pending, ackPending: 0, redelivered: 0, delivered: position, ackFloor: position };
   return { key: `c${pending}`, stream: 'S', created: 0, group: ledBy('n1'), config, ...figures, ...more } as never;
 }
 
@@ -25,9 +25,16 @@ function scene(retention = 'limits') {
     reply: storedAt(0) as object,
     hasAccess: true,
     isFull: false,
+    isSilent: false,
   };
   const asked: unknown[] = [];
-  const clock = { now: () => localMs(state.now) };
+  const clock = {
+    now: () => localMs(state.now),
+    after: (_: number, run: () => void) => {
+      if (state.isSilent) run();
+      return () => undefined;
+    },
+  };
   const stream = { key: 'S', account: 'A', group: ledBy('n1'), clockShift: 60_000, config: { retention, other: {} } };
   const sources = () => state.rows.map(() => ({ stamp: { at: state.now, time: state.now - 60_000 } }));
   const nextMessageHead = (_: string, from: number) => Promise.resolve(asked.push(from) && state.reply);
@@ -96,6 +103,13 @@ it('leaves a stream alone after a denial', async () => {
   state.reply = err({ kind: 'denied' });
   expect(await report(many(3))).toMatchObject({ asked: [3], behind: [null, null, null] });
   expect((await report(many(3), [], 600_000)).asked).toEqual([]);
+});
+
+it('does not keep the others waiting for a stream that is silent', async () => {
+  const { state, report } = scene();
+  Object.assign(state, { isSilent: true, reply: new Promise(() => undefined) });
+  expect((await report(many(3))).asked).toEqual([3]);
+  expect((await report(many(3), [], 60_000)).asked).toEqual([]);
 });
 
 it('pays for large messages, and goes on with those that have waited longest', async () => {

@@ -1,5 +1,5 @@
 import type { Commands } from '#commands/create-commands.ts';
-import { approximate } from '#domain/base/count.ts';
+import { add, approximate, max } from '#domain/base/count.ts';
 import type { ConsumerKey } from '#domain/base/ids.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { Stamp } from '#domain/cluster/facts/stamp.ts';
@@ -8,6 +8,7 @@ import { maxAgeOf } from '#domain/cluster/model/poll-age.ts';
 import { BehindBook, hasWork, upToDate, type Behind } from '#domain/cluster/trends/behind.ts';
 import { oldestUnfinished, type FindMessage, type StoredBetween } from '#domain/messages/reading/oldest-unfinished.ts';
 import { thresholdFor } from '#domain/session/installation/thresholds.ts';
+import { withTimeout } from '#lib/waiting.ts';
 import type { ModuleContext } from '#engine/session/module.ts';
 
 const maxBacklogs = 100;
@@ -26,7 +27,9 @@ const maxFilters = 16;
 const misses = { every: 6000, burst: 30_000 } as const;
 
 /** A stream is left alone for this long after a failed read. The servers log each denial (ms). */
-const pauses = { denied: 3_600_000, other: 15_000 } as const;
+const pauses = { denied: 3_600_000, silent: 300_000, other: 15_000 } as const;
+/** The other consumers wait for a read no longer than this (ms). */
+const patience: DurationMs = 3000;
 
 interface Report {
   readonly row: ConsumerModel;
@@ -37,6 +40,8 @@ interface Report {
 
 interface Reading extends Report {
   readonly stored: StoredBetween | null;
+  /** The most at this ack floor. A late ack of a message that was given up lowers the count, and leaves the floor. */
+  readonly redelivered: ConsumerModel['redelivered'];
 }
 
 export interface BehindPollDeps extends Pick<ModuleContext, 'clock' | 'collector' | 'model' | 'request'> {
@@ -115,20 +120,28 @@ export class BehindPoll {
     const last = this.#readings.get(row.key);
     const mayMiss = this.#missesPaidAt - this.deps.clock.now() < misses.burst;
     const keptUp = last?.row.pending === 0 && row.ackFloor.streamSeq >= last.row.delivered.streamSeq;
+    const floor = row.ackFloor.streamSeq;
+    const redelivered = max(row.redelivered, last?.row.ackFloor.streamSeq === floor ? last.redelivered : 0);
+    const mayLackAny = stream.state?.deleted !== 0 || stream.state.firstSeq > add(floor, 1);
     let stored: StoredBetween | null = null;
     let behind: Behind | null = null;
     if (!hasWork(row)) behind = upToDate;
     else if (last?.stored && last.row === row && last.stream.state === stream.state) ({ stored } = last);
     // Where acks remove messages, those of a prompt consumer are gone before they are read.
     else if (mayMiss || stream.config?.retention === 'limits' || (last ? !keptUp : row.pending !== 0))
-      stored = await oldestUnfinished(row, this.#finder(stream), mayMiss ? maxFilters : 0);
+      stored = await oldestUnfinished(
+        { ...row, redelivered },
+        this.#finder(stream),
+        mayMiss ? maxFilters : 0,
+        mayLackAny,
+      );
     else if (keptUp) behind = { least: 0, most: stamp.at - last.stamp.at };
     if (stored !== null) {
       const now = streamTimeOf(report);
       const { earliest, latest } = stored;
       behind = { least: Math.max(0, now - latest), most: earliest === null ? null : Math.max(0, now - earliest) };
     }
-    this.#readings.set(row.key, { ...report, stored });
+    this.#readings.set(row.key, { ...report, stored, redelivered });
     this.book.set(row, behind && { ...behind, isPassing });
   }
 
@@ -138,9 +151,13 @@ export class BehindPoll {
       if (this.#paused.has(key) || this.#paused.has(account) || collector.echo.isPaused(account)) return undefined;
       const commands = await reader();
       const askedAt = clock.now();
-      const head = await commands?.nextMessageHead(key, from, filter);
-      if (head === undefined) return undefined;
+      if (commands === null) return undefined;
+      const head = await withTimeout(clock, commands.nextMessageHead(key, from, filter), patience);
       const now = clock.now();
+      if (head === null) {
+        this.#paused.set(key, now + pauses.silent);
+        return undefined;
+      }
       if (!head.ok) {
         const { kind } = head.error;
         this.#paused.set(kind === 'notLive' ? account : key, now + (kind === 'denied' ? pauses.denied : pauses.other));
