@@ -127,4 +127,6 @@ export interface EngineStatus {
   } | null;
   /** The audit log's entries from before this time are left out. */
   readonly auditCutAt?: LocalMs;
+  /** The key of the cluster whose history and audit log the service shows while it has no session. */
+  readonly historyOf?: string;
 }

@@ -1,6 +1,8 @@
 import type { ClusterRow } from '#contract/features/cluster.ts';
 import type { EvacuationRun } from '#domain/actions/evacuation/evacuation.ts';
+import type { ScheduledRule } from '#domain/cluster/diagnosis/finding-rule.ts';
 import { FindingLog } from '#domain/cluster/diagnosis/finding-log.ts';
+import { Rechecks } from '#domain/cluster/diagnosis/rechecks.ts';
 import type { HistoryQuery } from '#domain/cluster/model/history-query.ts';
 import { FailureLedger } from '#domain/failures/ledger.ts';
 import { ListeningRecord } from '#domain/failures/listening.ts';
@@ -17,13 +19,14 @@ import { fileHistoryStore } from '#service/state/history-store.ts';
 import { at, type TestCluster } from './builders.ts';
 import { valueAt } from './lag.ts';
 import { Replay } from './replay.ts';
+import type { PolledMoment } from './rule-table.ts';
 import { keyOf } from './trends.ts';
 
 /** One run of the service, which polls every 2 s from `start` (ms) on. */
-export function historyRun(folder: string, start: number, cluster = 'prod') {
+export function historyRun(folder: string, start: number, cluster = 'prod', rules: readonly ScheduledRule[] = []) {
   const warnings: string[] = [];
   const store = fileHistoryStore(folder, (text) => warnings.push(text));
-  const replay = new Replay(undefined, []);
+  const replay = new Replay(undefined, rules);
   const driver: { run?: EvacuationRun } = {};
   const history = {
     since: at(start),
@@ -34,6 +37,7 @@ export function historyRun(folder: string, start: number, cluster = 'prod') {
     leaderships: new LeadershipsModule(),
     incidents: new IncidentRecords(),
     findings: new FindingLog(),
+    rechecks: new Rechecks(),
     lag: new LagModule(),
     trends: new Modules([], { engine: {} } as ModuleContext).get(TrendsModule),
     runs: new RunsModule({ onChange: () => undefined } as ModuleContext),
@@ -47,12 +51,14 @@ export function historyRun(folder: string, start: number, cluster = 'prod') {
       },
     },
   };
+  replay.sources = { earlierSpell: history.rechecks.earlierSpell };
   const modules = [history.leaderships, history.incidents, history.lag, history.trends];
   let keeper: ReturnType<typeof store.keep> | null = null;
   let ms = start;
   const topics = () => viewOf(replay.model, {} as ClusterRow, modules);
   return {
     history,
+    store,
     warnings,
     driver,
     topics,
@@ -79,10 +85,12 @@ export function historyRun(folder: string, start: number, cluster = 'prod') {
       await new Promise(setImmediate);
     },
     /** Afterwards, the folder is as a killed process would leave it. */
-    async poll(state: TestCluster, times: number) {
+    async poll(state: TestCluster | ((ms: number, elapsed: number) => PolledMoment), times: number) {
       for (let n = 0; n < times; n += 1, ms += 2000) {
         const previous = replay.model;
-        const model = replay.then(ms + 100, state.poll(ms));
+        const model = replay.then(ms + 100, 'poll' in state ? state.poll(ms) : state(ms, 2000 * n).observations);
+        history.rechecks.observe(replay.diagnosis, model);
+        history.findings.observe(history.rechecks.findings, (id) => replay.diagnosis.allSubjects(id));
         history.activity.compare(model, previous);
         history.activity.evacuation(driver.run, model.now);
         for (const module of modules) module.update(model);

@@ -59,7 +59,7 @@ describe('the last-seen indicator', () => {
   it('shows a server as not responding regardless of when its leader last saw it', () => {
     expect(contact({ kind: 'fresh', age: 300 }, unresponsive)).toBe('unknown: not responding (14 s)');
     expect(contact({ kind: 'self' }, { ...unresponsive, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
-    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never responded');
+    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: no response');
     expect(contact({ kind: 'fresh', age: 300 }, { kind: 'unknown' })).toBe('unknown: unknown');
   });
 

@@ -1,4 +1,4 @@
-import { accountId } from '#domain/base/ids.ts';
+import { accountId, clusterName } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
 import type { VarzReply } from '#domain/replies/servers.ts';
 import {
@@ -28,6 +28,11 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
   const jetstream = optional(data, 'jetstream', fields, {});
   const config = optional(jetstream, 'config', fields, {});
   const remotes = rows(optional(data, 'leaf', fields, {}), 'remotes', leafRemote);
+  const gateway = optional(data, 'gateway', fields, {});
+  // One list usually serves all clusters, and a server skips its own.
+  const gateways = rows(gateway, 'gateways', (one) => clusterName(optional(fields(one), 'name', text, ''))).filter(
+    (name) => name !== optional(gateway, 'name', text, ''),
+  );
   const syncInterval = optional(config, 'sync_always', flag, false)
     ? 'always'
     : optional(config, 'sync_interval', nanoseconds, null);
@@ -46,6 +51,7 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
     systemAccount: optional(data, 'system_account', nameOrNull(accountId), null),
     meta: optional(jetstream, 'meta', metaFacts, null),
     ...(remotes.length > 0 && { remotes }),
+    ...(gateways.length > 0 && { gateways }),
     totalConnections: optional(data, 'total_connections', counter, 0),
     slowLinks: optional(data, 'slow_consumer_stats', slowLinks, null),
     stalledClients: optional(data, 'stalled_clients', counter, null),

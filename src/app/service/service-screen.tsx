@@ -1,5 +1,5 @@
-import { useLocation } from '@tanstack/react-router';
-import { useEffect } from 'react';
+import { Outlet, useLocation } from '@tanstack/react-router';
+import { Suspense, useEffect } from 'react';
 import { ConnectFrame } from '#pages/connect/connect-frame.tsx';
 import { ProblemNotice } from '#pages/connect/problem-notice.tsx';
 import type { EngineState } from '#state/engine/engine-client.ts';
@@ -12,6 +12,8 @@ import {
   type AccessDenial,
 } from '#state/sign-in/service-access.ts';
 import { reloadWithInput } from '#state/stored/kept-input.ts';
+import { paths } from '#text/paths.ts';
+import { ButtonLink } from '#ui/button.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { UpgradeNotice } from '#widgets/upgrade-notice.tsx';
@@ -19,6 +21,8 @@ import { ClusterGone } from '#app/clusters/cluster-gone.tsx';
 import { LazyClusterLinks } from '#app/clusters/lazy-parts.tsx';
 import { LanguageSwitch } from '#app/shell/language-switch.tsx';
 import { Brand } from '#app/shell/logo.tsx';
+import { useRouteInfo } from '#app/shell/route-info.ts';
+import { ServiceBanners } from './service-banners.tsx';
 import { SignIn } from './sign-in.tsx';
 
 type Obstacle = AccessDenial | 'clusterGone' | 'wrongBuild' | 'lost' | 'notConnected';
@@ -30,19 +34,45 @@ export function ServiceScreen() {
   const denial = useAccessDenial();
   const obstacle = useIsClusterGone() ? 'clusterGone' : (denial ?? obstacleOf(state));
   const hasOthers = useContextLabel() !== null;
+  const historyOf = obstacle === 'notConnected' ? state.status?.historyOf : undefined;
+  const { cluster, screen } = useRouteInfo();
   const isAsked = useLocation({ select: ({ pathname }) => pathname === '/connect' });
   useEffect(() => {
     // The service chooses the cluster, so there is nothing to connect to.
     if (isAsked) location.replace('#/');
   }, [isAsked]);
   if (obstacle === null) return <main aria-busy aria-label={t('ui:loading')} />;
+  if (cluster === historyOf && screen === 'activity') return <HistoryAlone />;
   // Other obstacles often pass in a moment. A denial does not, and a hidden form could not take the focus.
   return (
     <div className={denial === null ? 'appear-late' : undefined} data-testid="service-screen" data-state={obstacle}>
       <ConnectFrame mark={<Brand />} settings={<LanguageSwitch />} title={t('service:title')} lead={t('service:lead')}>
         <ObstacleNotice obstacle={obstacle} />
+        {historyOf !== undefined && (
+          <ButtonLink href={paths.activity(historyOf)} className="self-start">
+            {t('service:notConnected.history')}
+          </ButtonLink>
+        )}
         {obstacle === 'notConnected' && hasOthers && <LazyClusterLinks />}
       </ConnectFrame>
+    </div>
+  );
+}
+
+/** The one screen that needs no connection. The console's navigation would lead to none that works. */
+function HistoryAlone() {
+  return (
+    <div className="flex h-dvh flex-col">
+      <ServiceBanners controls={false} />
+      <main
+        id="content"
+        tabIndex={0}
+        className="relative min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset"
+      >
+        <Suspense>
+          <Outlet />
+        </Suspense>
+      </main>
     </div>
   );
 }

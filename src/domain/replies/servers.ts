@@ -31,6 +31,8 @@ export interface VarzReply {
   readonly meta: MetaFacts | null;
   /** The leaf node connections that it is configured to make. The addresses have no credentials. */
   readonly remotes?: readonly { readonly account: AccountId; readonly addresses: readonly string[] }[];
+  /** The other clusters that its configuration names as gateways. */
+  readonly gateways?: readonly ClusterName[];
   /** Client connections since the start. */
   readonly totalConnections: Count;
   /** How often a route, gateway or leaf node connection was a slow consumer; 2.10+. */

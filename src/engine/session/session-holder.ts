@@ -53,6 +53,8 @@ export class SessionHolder {
   readonly #beat: Beat;
   #session: EngineSession | null = null;
   #view: EngineView | null = null;
+  /** What pages are shown until the first session has a view. */
+  #meanwhile: EngineView | null = null;
   /** The settings of the current session. */
   #settings: InstallationSettings = { accountPrefix: '' };
   #connecting: AbortController | null = null;
@@ -107,6 +109,7 @@ export class SessionHolder {
     return {
       ...rest,
       ...(auditCutAt !== null && { auditCutAt }),
+      ...(this.#meanwhile && { historyOf: this.#meanwhile.cluster.key }),
       identity: identity && { ...identity, readOnly: this.#settings.readOnly === true },
       auditLog: unwritten > 0 || isUnread ? { unwritten, isUnread } : null,
     };
@@ -118,12 +121,19 @@ export class SessionHolder {
   /** Adds a page, which gets the newest view at once. Returns a function that removes it. */
   join(page: Audience): () => void {
     this.#pages.add(page);
-    if (this.#view) showTo([page], this.#view, this.fault);
+    const view = this.#view ?? this.#meanwhile;
+    if (view) showTo([page], view, this.fault);
     page.post({ type: 'status', status: this.status });
     return () => {
       this.#pages.delete(page);
       this.adjustPolls();
     };
+  }
+
+  /** Shows pages what is known without a session. */
+  showMeanwhile(view: EngineView): void {
+    this.#meanwhile = view;
+    showTo(this.#pages, view, this.fault);
   }
 
   /** Call when a page's watches or visibility change. */
@@ -240,11 +250,12 @@ export class SessionHolder {
     this.#session.stop();
     this.#session = null;
     this.#view = null;
-    for (const { board } of this.#pages) board.restart();
+    if (!this.#meanwhile) for (const { board } of this.#pages) board.restart();
     this.#sendStatus();
   }
 
   #show(view: EngineView): void {
+    this.#meanwhile = null;
     this.#view = view;
     showTo(this.#pages, view, this.fault);
   }

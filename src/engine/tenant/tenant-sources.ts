@@ -19,8 +19,8 @@ import { ConsumerTimesModule } from '#engine/modules/consumer-times/module.ts';
 import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import { TenantDiagnosis } from '#engine/modules/diagnosis/tenant-diagnosis.ts';
 import { FindingRecordsModule, recordsOf } from '#engine/modules/finding-records/module.ts';
-import { earlierOutages } from '#engine/modules/incident-records/earlier-outages.ts';
-import { IncidentRecords } from '#engine/modules/incident-records/module.ts';
+import { earlierOutages, joinedLog } from '#engine/modules/incident-records/earlier-outages.ts';
+import { IncidentRecords, IncidentRecordsModule } from '#engine/modules/incident-records/module.ts';
 import { LagModule, LagView } from '#engine/modules/lag/module.ts';
 import { RunsModule, seenBy } from '#engine/modules/runs/module.ts';
 import { TrendsModule } from '#engine/modules/trends/module.ts';
@@ -43,17 +43,19 @@ export function tenantSources(modules: Modules, tenant: TenantContext): readonly
   // An account has a model only while it is looked at.
   const [{ log }, until] = [activity.activity, clock.now()];
   const outages = oncePer<EventArchive, readonly IncidentRecord[]>(() => earlierOutages(log, account, until));
+  const records = new IncidentRecords(() => outages(log.archive));
+  records.log = joinedLog(modules.get(IncidentRecordsModule).log, log, account, until);
   return [
     { topics: modules.get(ClusterModule).topics },
     activityOf(activity, account),
     { topics: { audit: () => tenantAudit(modules.get(AuditModule).log.entries, account) } },
     new LagView(lag.history, ({ streams }) => lag.history.store.useOf(streams.keys())),
-    new IncidentRecords(() => outages(log.archive)),
+    records,
     { topics: balanceTopics(book) },
     { topics: modules.get(ConsumerTimesModule).topics },
     new TenantTrends(modules.get(TrendsModule).history, book, account),
     { topics: modules.get(VerificationModule).newTopics() },
-    new TenantDiagnosis(tenant, modules.get(DiagnosisModule), onError),
+    new TenantDiagnosis(tenant, modules.get(DiagnosisModule), records, onError),
     findingRecordsOf(modules.get(FindingRecordsModule).log, account),
     { topics: modules.get(RunsModule).topicsOf((run) => seenBy(account, run)) },
   ];

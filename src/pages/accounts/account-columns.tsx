@@ -3,6 +3,7 @@ import {
   connectionGauge,
   fullestQuota,
   fullestShare,
+  reservedGauge,
   fullnessOf,
   leafNodeGauge,
   shareOf,
@@ -129,8 +130,13 @@ function resourceColumn(t: Translate, id: Exclude<Resource, 'consumers'>, unit: 
         return id === 'storage' ? <span className="text-text-3">{t('accounts:noJetStream')}</span> : column.cell(row);
       const { quotas, [id]: used } = row.jetStream;
       const isSplit = quotas.length > 1 || quotas.some(({ tier }) => tier !== null);
-      if (!isSplit || limitOf(row) === 'unlimited')
-        return <GaugeCell used={used} gauge={{ used, limit: limitOf(row) }} unit={unit} />;
+      if (!isSplit || limitOf(row) === 'unlimited') {
+        const reserved = id === 'streams' || quotas[0] === undefined ? undefined : reservedGauge(quotas[0], id);
+        const [whole, share] = [{ used, limit: limitOf(row) }, reserved ? shareOf(reserved) : null];
+        const isReserved = fullnessOf(share) !== null && fullnessOf(shareOf(whole)) === null;
+        const said = isReserved ? { note: t('accounts:limit.reserved', { share: formatShare(share) }) } : {};
+        return <GaugeCell used={used} gauge={whole} unit={unit} reserved={reserved} {...said} />;
+      }
       const fullest = fullestQuota(quotas, id);
       const gauge = fullest?.[id] ?? { used, limit: null };
       const isUnknown = quotas.some((quota) => quota[id].limit === null);
@@ -168,6 +174,7 @@ function connectionColumn(
 }
 
 interface GaugeCellProps {
+  readonly reserved?: Gauge | undefined;
   readonly used: Count | null;
   readonly gauge: Gauge;
   readonly unit: Unit;
@@ -175,7 +182,7 @@ interface GaugeCellProps {
   readonly note?: string;
 }
 
-function GaugeCell({ used, gauge, unit, note }: GaugeCellProps) {
+function GaugeCell({ used, gauge, unit, note, reserved }: GaugeCellProps) {
   const { t } = useTranslation();
   const after = note ?? limitText(t, gauge, unit);
   return (
@@ -186,7 +193,7 @@ function GaugeCell({ used, gauge, unit, note }: GaugeCellProps) {
         </span>{' '}
         <span className="type-small text-text-3">{after}</span>
       </span>
-      <GaugeBar gauge={gauge} />
+      <GaugeBar gauge={gauge} reserved={reserved} />
     </span>
   );
 }

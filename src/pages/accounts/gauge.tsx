@@ -25,7 +25,7 @@ export function inkOf(gauge: Gauge): string | undefined {
 }
 
 /** Nothing unless the share is known, because an empty bar would read as room to spare. */
-export function GaugeBar({ gauge }: { readonly gauge: Gauge }) {
+export function GaugeBar({ gauge, reserved }: { readonly gauge: Gauge; readonly reserved?: Gauge | undefined }) {
   const { t } = useTranslation();
   const share = shareOf(gauge);
   if (share === null) return null;
@@ -33,6 +33,7 @@ export function GaugeBar({ gauge }: { readonly gauge: Gauge }) {
     <Bar
       label={t('accounts:limit.share', { share: formatShare(share) })}
       used={share}
+      reserved={reserved ? shareOf(reserved) : null}
       limit={1}
       tone={fullnessOf(share)}
     />

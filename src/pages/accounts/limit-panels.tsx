@@ -1,7 +1,9 @@
 import type { Count } from '#domain/base/count.ts';
 import {
   connectionGauge,
+  fullnessOf,
   leafNodeGauge,
+  reservedGauge,
   shareOf,
   type AccountUsage,
   type Gauge,
@@ -27,9 +29,8 @@ interface QuotaPanelProps {
 export function QuotaPanel({ quota, accessHref, className }: QuotaPanelProps) {
   const { t } = useTranslation();
   const { domain, tier, storage, memory, streams, consumers, factor, infoAt } = quota;
-  const reserved = (bytes: Count | null) =>
-    bytes === null || bytes === 0 ? undefined : t('accounts:reserved', { bytes: formatBytes(bytes) });
-  const missing = streams.limit === null ? 'limits' : tier === null ? 'reserved' : 'tiers';
+  const missing = streams.limit === null ? 'limits' : tier === null ? null : 'tiers';
+  const why = missing === null ? '' : t(`accounts:why.${missing}`);
   const scope = [
     ...(tier === null ? [] : [t('accounts:tier', { tier: literal(tier) })]),
     ...(domain === '' ? [] : [t('accounts:domain', { domain: literal(domain) })]),
@@ -44,11 +45,11 @@ export function QuotaPanel({ quota, accessHref, className }: QuotaPanelProps) {
         items={[
           {
             label: t('accounts:column.storage'),
-            value: <Usage gauge={storage} unit="bytes" note={reserved(quota.reservedStorage)} />,
+            value: <Usage gauge={storage} unit="bytes" reserved={reservedGauge(quota, 'storage')} />,
           },
           {
             label: t('accounts:column.memory'),
-            value: <Usage gauge={memory} unit="bytes" note={reserved(quota.reservedMemory)} />,
+            value: <Usage gauge={memory} unit="bytes" reserved={reservedGauge(quota, 'memory')} />,
           },
           { label: t('accounts:column.streams'), value: <Usage gauge={streams} /> },
           {
@@ -60,7 +61,7 @@ export function QuotaPanel({ quota, accessHref, className }: QuotaPanelProps) {
       <Note
         sentences={[
           factor > 1 ? t('accounts:note.factor', { factor }) : t('accounts:note.replicas'),
-          infoAt === null ? t(`accounts:why.${missing}`) : t('accounts:note.infoAt', { time: formatClock(infoAt) }),
+          infoAt === null ? why : t('accounts:note.infoAt', { time: formatClock(infoAt) }),
         ]}
       />
     </Panel>
@@ -114,10 +115,12 @@ function Usage({
   gauge,
   unit = 'count',
   note,
+  reserved,
 }: {
   readonly gauge: Gauge;
   readonly unit?: Unit;
   readonly note?: string | undefined;
+  readonly reserved?: Gauge;
 }) {
   const { t } = useTranslation();
   const share = shareOf(gauge);
@@ -131,10 +134,18 @@ function Usage({
           <span className="text-text-3">
             {joinFacts([limitText(t, gauge, unit), ...(note === undefined ? [] : [note])])}
           </span>
+          {reserved?.used != null && reserved.used > 0 && (
+            <>
+              <span className="text-text-3"> · </span>
+              <span className={fullnessOf(shareOf(reserved)) === null ? 'text-text-3' : 'text-warn-ink'}>
+                {t('accounts:reserved', { bytes: formatBytes(reserved.used) })}
+              </span>
+            </>
+          )}
         </span>
         {share !== null && <span className={inkOf(gauge) ?? 'text-text-2'}>{formatShare(share)}</span>}
       </p>
-      <GaugeBar gauge={gauge} />
+      <GaugeBar gauge={gauge} reserved={reserved} />
     </div>
   );
 }

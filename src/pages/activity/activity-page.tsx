@@ -78,8 +78,8 @@ function AuditLog() {
   const certain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain !== true), [rows]);
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   // The audit log is read once the cluster is recognised, or later if the browser's database does not respond.
-  const isUnread = useStatus()?.auditLog?.isUnread === true;
-  const isRead = useIsRecognised() && !isUnread;
+  const status = useStatus();
+  const isRead = (useIsRecognised() || status?.historyOf !== undefined) && status?.auditLog?.isUnread !== true;
   const name = cutAt === null && isRead ? `changes-${cluster}.jsonl` : `changes-${cluster}-partial.jsonl`;
   const save = () => saveFile(new Blob([auditLines(rows, cluster)], { type: 'application/jsonl' }), name);
   if (!loaded) return <Skeleton label={t('model:loading')} />;

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { createCommands } from '#commands/create-commands.ts';
+import type { Cancel } from '#domain/base/clock.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import type { ConnectProblem } from '#domain/session/access/errors.ts';
@@ -34,6 +35,7 @@ import { openStores } from '#service/state/state-stores.ts';
 import { withFacts, type Terminal } from '#service/terminal.ts';
 import type { WebhookSetup } from '#service/webhook/setup.ts';
 import { readWebhookState, Webhook } from '#service/webhook/webhook.ts';
+import { showHistoryMeanwhile } from './history-meanwhile.ts';
 import type { ClusterSetup } from './read-clusters.ts';
 import { RememberedAccounts } from './remembered-accounts.ts';
 
@@ -111,6 +113,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   const { holder } = session;
   const stopLogging = logCluster(session, terminal);
   let listening = '';
+  let endWait: Cancel | undefined;
   const webhook =
     deps.webhook &&
     new Webhook(await readWebhookState(state.path, terminal.warn), {
@@ -140,19 +143,27 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     }),
     async start(url) {
       listening = url;
+      const since = clock.now();
       const signedIn = await session.start();
       if (!signedIn.ok) {
         const failure = session.explain(signedIn.error);
-        if (servers.wereReached && outageProblems.includes(signedIn.error.code))
+        const isOutage = outageProblems.includes(signedIn.error.code);
+        if (servers.wereReached && isOutage)
           aboutConnection.warn(`${failure.problem} Trying again until the cluster responds.`);
         else if (label === null && !setup.isAwaited) return err(failure);
         else aboutConnection.explain({ ...failure, next: `${failure.next}\nTrying again until it succeeds.` });
+        if (servers.wereReached)
+          await showHistoryMeanwhile(holder, history, { since, isRefused: !isOutage }).then(
+            (end) => (endWait = end),
+            holder.fault,
+          );
       }
       webhook?.start();
       return ok(null);
     },
     async stop() {
       stopLogging();
+      endWait?.();
       session.stop();
       await Promise.all([webhook?.stop(), history.settled()]);
       await downloads.close();

@@ -153,7 +153,7 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
   }),
   noReply: ({ url }) => ({
     problem: `${url} accepted the connection, but requests get no response.`,
-    next: 'If the servers are busy or still starting, try again. Otherwise look for permissions violations in the log of the server.',
+    next: 'If the servers are busy or still starting, try again. Otherwise look for permissions violations in the log of the server, and check that any auth callout is running.',
   }),
   unknown: unexpected,
   // These three occur only in a browser.

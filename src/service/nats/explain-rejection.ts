@@ -9,8 +9,15 @@ export function explainRejection(url: string, credentials: Credentials): StartFa
   const { problem, next } = rejected(url, credentials);
   const parts = partsOf(credentials);
   const extras = parts.slice(1).map(({ kind }) => `A ${kind} was sent too: check it, and the log of any auth callout.`);
-  return { problem, next: [...parts.flatMap(whiteSpaceHints), next, ...extras].join(' ') };
+  return { problem, next: [...parts.flatMap(whiteSpaceHints), next, ...extras, calloutHint].join(' ') };
 }
+
+/**
+ * A server whose callout does not respond sends the same error as for wrong credentials.
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/auth_callout.go#L621
+ */
+const calloutHint =
+  'If the servers use an auth callout, it may be down. Users that are listed in its auth_users sign in without it.';
 
 function whiteSpaceHints(part: Credentials): readonly string[] {
   if (part.kind !== 'password' && part.kind !== 'token') return [];

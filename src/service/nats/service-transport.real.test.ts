@@ -51,7 +51,9 @@ describe('without TLS', () => {
   it('explains a wrong password, missing credentials and a closed port', async () => {
     const { target } = natsHome();
     const { cluster, url, admin } = await start();
-    expect(await dialFailure(target({ ...admin, password: 'wrong' }))).toContain('rejected the user or the password');
+    expect(await dialFailure(target({ ...admin, password: 'wrong' }))).toMatch(
+      /rejected the user or the password.*auth callout.*auth_users/s,
+    );
     expect(await dialFailure(target({ url }))).toContain('requires credentials');
     expect(await dialFailure(target({ ...admin, tls_first: true }))).toContain('Leave out --tlsfirst');
     await cluster.kill('n1');

@@ -11,7 +11,7 @@ import type { HistoryFiles } from './history-files.ts';
 import type { HistoryPart } from './history-format.ts';
 import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts.ts';
 import { readHistory, restoreHistory, type EarlierHistory } from './history-restore.ts';
-import { findingsPart, incidentsPart, savedIncidents } from './incidents-part.ts';
+import { findingsPart, incidentsPart, savedIncidents, type SavedProblems } from './incidents-part.ts';
 import { runsPart, savedRuns, statesOf } from './runs-part.ts';
 import { savedTrends, trendsPart, weeksPart } from './trends-part.ts';
 
@@ -23,6 +23,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   readonly #files: HistoryFiles;
   readonly #cluster: string;
   readonly #session: SessionHistory;
+  readonly #isRestart: boolean;
   readonly #journal: ReturnType<HistoryFiles['journalOf']>;
   /** By part: when it was last saved, and the objects that it was saved from. */
   readonly #saves = new Map<string, { readonly at: LocalMs; readonly sources: readonly unknown[] }>();
@@ -33,7 +34,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #runStates = '';
   #evacuationState: EvacuationRun['state'] | undefined;
 
-  constructor(files: HistoryFiles, cluster: string, session: SessionHistory) {
+  constructor(files: HistoryFiles, cluster: string, session: SessionHistory, isRestart: boolean) {
+    this.#isRestart = isRestart;
     this.#files = files;
     this.#cluster = cluster;
     this.#session = session;
@@ -55,7 +57,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
     if (this.#earlier !== null) {
       history.failures.journal = { ...this.#journal, save: () => this.#saveBeforeSending() };
       history.runs.save = () => this.#saveRuns();
-      restoreHistory(history, this.#earlier, now);
+      restoreHistory(history, this.#earlier, now, this.#isRestart);
       this.#earlier = null;
       this.#isRestored = true;
     }
@@ -85,8 +87,17 @@ export class FileHistoryKeeper implements HistoryKeeper {
     const isNewState = evacuation?.state !== this.#evacuationState;
     if (isDue(evacuationPart, isNewState ? 0 : intervals.events, evacuation)) this.#saveEvacuation(evacuation);
     const blindSince = log.watchedAt === log.lastModelAt ? null : log.watchedAt;
-    const hasNews = isDue(incidentsPart, intervals.events, log.ended, log.open, blindSince);
-    if (hasNews) this.#saveIncidents(log, blindSince);
+    const problems = history.rechecks.open;
+    // Their evidence changes with every poll, and is saved as often as the trends.
+    const evidenceAt = problems.length > 0 && Math.floor(now / (intervals.trends || 1));
+    const kinds = problems.map(({ id, code, severity }) => id + code + severity).join();
+    const hasNews = isDue(incidentsPart, intervals.events, log.ended, log.open, blindSince, kinds, evidenceAt);
+    if (hasNews)
+      this.#saveIncidents(
+        log,
+        blindSince,
+        problems.map((one) => ({ ...one, phase: 'open' })),
+      );
     if (isDue(activityPart, intervals.events, activity.rows))
       this.#write(activityPart, null, [...activity.rows.values()].reverse());
     const { archive } = activity.log;
@@ -147,19 +158,16 @@ export class FileHistoryKeeper implements HistoryKeeper {
     this.#write(evacuationPart, head, streams);
   }
 
-  #saveIncidents({ ended, open }: IncidentLog, blindSince: LocalMs | null): void {
+  #saveIncidents({ ended, open }: IncidentLog, blindSince: LocalMs | null, problems: SavedProblems): void {
+    const head = { blindSince, problems, ...savedIncidents(ended) };
     if (open?.suspectedAt !== null) {
-      this.#write(incidentsPart, { blindSince, ...savedIncidents(ended), open: null });
+      this.#write(incidentsPart, { ...head, open: null });
       return;
     }
     const { begin, unseenSince, hasGap, impact } = open;
     const { servers, metas, streams } = impact;
     const worstFirst = [...streams.values()].sort((a, b) => Number(b.wasUnavailable) - Number(a.wasUnavailable));
-    this.#write(
-      incidentsPart,
-      { blindSince, ...savedIncidents(ended), open: { begin, unseenSince, hasGap, servers, metas } },
-      worstFirst,
-    );
+    this.#write(incidentsPart, { ...head, open: { begin, unseenSince, hasGap, servers, metas } }, worstFirst);
   }
 
   #write<Head, Item>(part: HistoryPart<Head, Item>, head: NoInfer<Head>, items?: Iterable<NoInfer<Item>>): void {

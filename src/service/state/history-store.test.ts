@@ -144,7 +144,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     const second = await restarted(folder, healthy.withMetaLeader('n2'), 0);
     expect(second.spans()).toMatchObject([{ leader: { server: 'n2' }, to: null }]);
     expect(second.lagAt('n2', 1_009_000)).toBe(0);
-    expect(second.activity().at(-1)).toMatchObject({ kind: 'notRunning', since: at(0), at: at(0) });
+    expect(second.activity()).toContainEqual(expect.objectContaining({ kind: 'notRunning', since: at(0), at: at(0) }));
     expect([...second.topics().rows('incidentRecords')!.values()]).toMatchObject([{ end: { kind: 'unseen' } }]);
   });
 });

@@ -23,6 +23,41 @@ const incident = {
   metas: list(v.object({ domain, loss: v.picklist(metaLosses) })),
 };
 
+const name = v.string();
+const amount = v.number();
+const subject = v.union([
+  v.intersect([savedPart, v.object({ name })]),
+  kind('account', { name, account: v.pipe(name, v.transform(accountId)) }),
+  kind('cluster', { name }),
+]);
+const ofFinding = {
+  code: code<FindingCode>(),
+  severity: v.picklist(severities),
+  values: v.record(
+    name,
+    v.union([
+      name,
+      amount,
+      list(name),
+      v.object({ bytes: amount }),
+      v.object({ duration: amount }),
+      v.object({ share: amount }),
+      v.object({ time }),
+      v.object({ text: name }),
+    ]),
+  ),
+};
+const openFinding = v.object({
+  ...ofFinding,
+  id: name,
+  subjects: v.pipe(v.tupleWithRest([subject], subject), v.readonly()),
+  count,
+  causedBy: list(name),
+  firstSeen: time,
+  lastSeen: time,
+  phase: v.literal('open'),
+});
+
 export const incidentsPart = {
   name: 'incidents',
   maxBytes: 12 * mebibyte,
@@ -30,6 +65,8 @@ export const incidentsPart = {
     /** Since when Conclave was running but not watching. */
     blindSince: v.nullable(time),
     open: v.nullable(v.object(incident)),
+    /** The open findings. One that cannot be read is `null`, and is found again like a new one. */
+    problems: v.optional(list(v.fallback(v.nullable(openFinding), null)), []),
     /** What the numbers in `others` stand for. */
     streams: v.optional(list(stream), []),
     ended: list(
@@ -46,6 +83,7 @@ export const incidentsPart = {
   item: v.object({ ...affectedStream, wasUnavailable: v.boolean() }),
 };
 
+export type SavedProblems = v.InferOutput<typeof incidentsPart.head>['problems'];
 type EndedIncidents = Pick<v.InferOutput<typeof incidentsPart.head>, 'ended' | 'streams'>;
 
 export function savedIncidents(ended: readonly IncidentRecord[]): EndedIncidents {
@@ -64,35 +102,14 @@ export function restoredIncidents({ ended, streams }: EndedIncidents): readonly 
   return ended.map((one) => ({ ...one, unavailable: withKeys(one.unavailable), degraded: withKeys(one.degraded) }));
 }
 
-const name = v.string();
-const amount = v.number();
-
 /** The latest first. */
 export const findingsPart: HistoryPart<null, FindingSpell> = {
   name: 'findings',
   maxBytes: 6 * mebibyte,
   head: v.null(),
   item: v.object({
-    code: code<FindingCode>(),
-    severity: v.picklist(severities),
-    subject: v.union([
-      v.intersect([savedPart, v.object({ name })]),
-      kind('account', { name, account: v.pipe(name, v.transform(accountId)) }),
-      kind('cluster', { name }),
-    ]),
-    values: v.record(
-      name,
-      v.union([
-        name,
-        amount,
-        list(name),
-        v.object({ bytes: amount }),
-        v.object({ duration: amount }),
-        v.object({ share: amount }),
-        v.object({ time }),
-        v.object({ text: name }),
-      ]),
-    ),
+    ...ofFinding,
+    subject,
     from: time,
     to: v.nullable(time),
     isCutShort: v.exactOptional(v.literal(true)),

@@ -58,7 +58,8 @@ export class Announcer {
     this.#noSessionSince = null;
     if (view.incidents === null) return [];
     const { model, cluster } = view;
-    const incidents = [...view.incidents.values()];
+    // What only an earlier run has found is followed by what that run has announced.
+    const incidents = [...view.incidents.values()].filter(({ findings }) => !findings.every((one) => one.isUnchecked));
     const outlook = { incidents, open: new OpenFindings(incidents, view.findings), model, now };
     const ends = this.#follow(outlook);
     const due = this.#urgency.due(incidents, model, now);

@@ -68,6 +68,7 @@ describe('accounts in a configuration file', () => {
   const limits = {
     FULL: '{ max_file: 600KB }',
     NEAR: '{ max_file: 1MB }',
+    RESERVED: '{ max_file: 3MB }',
     SOON: '{ max_file: 10MB }',
     STREAMS: '{ max_streams: 10 }',
     CONSUMERS: '{ max_consumers: 10 }',
@@ -95,6 +96,18 @@ describe('accounts in a configuration file', () => {
       ...{ code: 'accountNearlyFull', severity: 'P3', subject: 'NEAR' },
       cause: () => Promise.all(Array.from({ length: 32 }, () => publish(10 * KiB))),
       repair: () => streams.purge('S'),
+    });
+  });
+
+  it.concurrent('accountReserved', { timeout }, async () => {
+    const { streams } = await withStream(await world.as('RESERVED'));
+    await watcher.prove({
+      ...{ code: 'accountReserved', severity: 'P3', subject: 'RESERVED' },
+      cause: async () => {
+        await streams.update('S', { max_bytes: 1024 * KiB });
+        await expect(streams.add({ name: 'MORE', max_bytes: KiB })).rejects.toThrow(/insufficient storage/);
+      },
+      repair: () => streams.update('S', { max_bytes: 100 * KiB }),
     });
   });
 

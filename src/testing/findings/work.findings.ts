@@ -1,5 +1,5 @@
 import '#testing/engine/websocket.ts';
-import type { Msg } from 'nats.ws';
+import { headers, type Msg } from 'nats.ws';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { startCluster, type Cluster } from '#scripts/cluster/cluster.ts';
 import { waitFor } from '#scripts/cluster/wait.ts';
@@ -389,6 +389,31 @@ const consumerProofs: readonly Proof[] = [
     },
   ],
   [
+    'consumerRedelivering',
+    'P3',
+    'HASTY',
+    { ackWait: { duration: 20 } },
+    async (app, name) => {
+      await app.stream(name);
+      await app.consumer(name, { ack_wait: 0.02 * second });
+      app.pull(name, all, (message) => void setTimeout(() => app.connection.isClosed() || ack(message), 100));
+      app.every(1000, () => app.connection.publish(name, 'x'));
+      return () => app.consumer(name, { ack_wait: 30 * second });
+    },
+  ],
+  [
+    'consumerNotDelivering',
+    'P3',
+    'STANDBY',
+    { isOverflow: 1, unprocessed: 20 },
+    async (app, name) => {
+      const priority = { priority_policy: 'overflow', priority_groups: ['jobs'] };
+      await withBacklog(app, name, priority, { retention: 'workqueue' });
+      app.pull(name, all, ack, { group: 'jobs', min_pending: 1000 });
+      return () => app.pull(name, all, ack, { group: 'jobs' });
+    },
+  ],
+  [
     'consumerMaxWaiting',
     'P3',
     'CROWDED',
@@ -467,6 +492,47 @@ describe('streams and consumers', concurrently, () => {
 
   it.each([...streamProofs, ...consumerProofs])('%s %s: %s', async (code, severity, stream, evidence, cause) => {
     expect(await prove(code, severity, stream, cause)).toMatchObject(evidence);
+  });
+
+  it('schedules never fire in an interest stream, unless a consumer holds them, nor if a worker reads them', async () => {
+    const { app } = world;
+    const fired = new Set<string>();
+    async function scheduling(name: string, retention: string, filter: string) {
+      await app.stream(name, { subjects: [`${name}.>`], retention, allow_msg_schedules: true });
+      await app.consumer(name, { filter_subject: `${name}.${filter}` });
+      app.pull(name, all, (message) => {
+        if (message.subject.endsWith('.due')) fired.add(name);
+        ack(message);
+      });
+      app.every(1000, () => {
+        const schedule = headers();
+        schedule.set('Nats-Schedule', `@at ${new Date(Date.now() + 5000).toISOString()}`);
+        schedule.set('Nats-Schedule-Target', `${name}.due`);
+        app.connection.publish(`${name}.later.${Date.now()}`, 'x', { headers: schedule });
+      });
+    }
+    const hold = (name: string) =>
+      app.api(`CONSUMER.CREATE.${name}.hold`, {
+        stream_name: name,
+        config: { durable_name: 'hold', ack_policy: 'explicit', filter_subject: `${name}.later.>` },
+      });
+    await scheduling('TIMED_QUEUE', 'workqueue', 'due');
+    await scheduling('TIMED_READ', 'workqueue', '>');
+    await scheduling('TIMED_LIMITS', 'limits', 'due');
+    await prove('schedulesDiscarded', 'P2', 'TIMED_DROPPED', async (_, name) => {
+      await scheduling(name, 'interest', 'due');
+      return () => {
+        expect([...fired].sort()).toEqual(['TIMED_LIMITS', 'TIMED_QUEUE']);
+        return hold(name);
+      };
+    });
+    await waitFor(() => Promise.resolve(fired.has('TIMED_DROPPED')), { what: 'a schedule that is held fires' });
+    const findings = watched()
+      .incidents.rows()
+      .flatMap((incident) => incident.findings)
+      .filter(({ phase, severity, code }) => phase === 'open' && (severity !== 'advice' || code === 'schedulesAtRisk'));
+    const named = findings.flatMap(({ code, subjects }) => subjects.map(({ name }) => `${code} ${name}`));
+    expect(named.filter((one) => one.includes('TIMED'))).toEqual(['schedulesAtRisk APP / TIMED_READ']);
   });
 
   it('consumerMaxDeliver, for an observer, who receives no advisories', async () => {

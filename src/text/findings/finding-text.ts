@@ -143,6 +143,9 @@ function specialEvidence({ code, values }: Pick<Finding, 'code' | 'values'>): Me
     return 'findings-meta:missingUnnamed';
   if (code === 'streamStalled' && 'waiting' in values)
     return `findings-work:streamStalled.${isEmptyList(values['waiting']) ? 'uncounted' : 'inContact'}`;
+  if (code === 'streamOffline' && 'server' in values)
+    return `findings-replicas:streamOffline.${'isReplicated' in values ? 'withoutCluster' : 'unrecovered'}`;
+  if (code === 'consumerRedelivering' && 'deliveries' in values) return 'findings-work:consumerRedelivering.counted';
   if (code === 'upstreamMissing' && 'domain' in values) return 'findings-work:upstreamMissing.elsewhere';
   if (code === 'upstreamDropsSoon' && !('left' in values)) return 'findings-work:upstreamDropsSoon.overdue';
   if (code === 'replicasRemoved' && !('client' in values)) return 'findings-work:replicasRemoved.polled';

@@ -16,6 +16,9 @@ export interface PictureLine {
 /** A server's part in the meta group. `null` if this user cannot know it. */
 export function roleLine(t: Translate, { server, peer }: PlacedServer, hasMetas: boolean): PictureLine | null {
   if (peer?.ghost) return { text: t('meta:ghost'), tone: 'warn' };
+  // The others still list a peer that has come back without its cluster block.
+  if (peer && server?.cluster === null && isResponding(server.presence))
+    return { text: t('overview:picture.role.notMember'), tone: 'warn' };
   if (peer?.role === 'leader') return { text: t('overview:picture.role.leader'), tone: null };
   if (peer?.log.kind === 'behind')
     return { text: t('overview:picture.role.behind', { count: peer.log.entries }), tone: 'busy' };

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { aCluster } from '#testing/builders.ts';
 import { modelOf } from '#testing/replay.ts';
+import { work } from '#testing/work-states.ts';
 import { accountId, domainName, serverName } from '#domain/base/ids.ts';
 import { localMs } from '#domain/base/time.ts';
 import type { ServerInfo } from '#domain/replies/server.ts';
@@ -45,4 +46,18 @@ it('an account with streams has unknown usage, not none, while only servers with
     claims: () => null,
   });
   expect(account?.jetStream).toMatchObject({ storage: null, memory: null, apiRequests: null, quotas: [] });
+});
+
+it('reservations are known from the streams, for each replica, without the account’s API', () => {
+  const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('UP', ['n2']);
+  const limits = { S: { config: { maxBytes: 30 } }, UP: { config: { maxBytes: 7, storage: 'memory' } } } as const;
+  const { observations } = work(limits, cluster)(0, 0);
+  const [account] = assembleAccountUsage({
+    model: modelOf(observations, 100),
+    jetStream: [report('n1', '', 0, 0)],
+    traffic: [],
+    info: () => null,
+    claims: () => null,
+  });
+  expect(account?.jetStream?.quotas).toMatchObject([{ reservedStorage: 90, reservedMemory: 7 }]);
 });

@@ -155,20 +155,37 @@ function quotaOf(
     tier === null
       ? { used: report[kind], limit: report[max] ?? limits?.[max] ?? null }
       : { used: info?.[kind] ?? null, limit: times(limits?.[max] ?? null, factor) };
+  const reserved = (storage: 'file' | 'memory', reported: Count | null) => {
+    const own = reservedBy(streams, storage, tier === null ? null : factor);
+    return own ?? (reported === null ? null : count(BigInt(reported) * BigInt(factor)));
+  };
   return {
     domain: report.server.domain,
     tier,
     storage: bytes('storage', 'maxStorage'),
     memory: bytes('memory', 'maxMemory'),
     factor,
-    reservedStorage: info?.reservedStorage ?? null,
-    reservedMemory: info?.reservedMemory ?? null,
+    reservedStorage: reserved('file', info?.reservedStorage ?? null),
+    reservedMemory: reserved('memory', info?.reservedMemory ?? null),
     streams: { used: streams?.length ?? info?.streams ?? null, limit: limits?.maxStreams ?? null },
     consumers: {
       used: consumerCounts(streams)?.reduce((largest, one) => Math.max(largest, one), 0) ?? null,
       limit: limits?.maxConsumers ?? null,
     },
   };
+}
+
+/**
+ * A stream reserves its `max_bytes` for each replica. Against a tier's limit it counts once, so `factor` times here.
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/jetstream.go#L2653
+ */
+function reservedBy(streams: readonly StreamModel[] | null, storage: 'file' | 'memory', factor: number | null) {
+  if (streams === null || streams.some(({ config }) => config === null)) return null;
+  return sum(streams, ({ config }) =>
+    config?.storage !== storage || config.maxBytes === 'unlimited'
+      ? 0
+      : count(BigInt(config.maxBytes) * BigInt(factor ?? Math.max(1, config.replicas))),
+  );
 }
 
 function withReplicas(streams: readonly StreamModel[] | null, replicas: number): readonly StreamModel[] | null {

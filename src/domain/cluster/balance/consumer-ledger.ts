@@ -19,6 +19,7 @@ import {
 import { wasOvertaken } from './overtaken.ts';
 import { deliveriesBetween, passedBetween, type ConsumerReading, type StreamReading } from './reading.ts';
 import { removingSetting, type RemovingSetting } from './removal.ts';
+import { advanceRepeats, type Repeats } from './repeats.ts';
 import { extendSpell, type LossSpell } from './spell.ts';
 import { proveUnread, startProof, type UnreadProof } from './unread.ts';
 
@@ -36,6 +37,7 @@ export class ConsumerLedger {
   redeliveringAt: LocalMs | null = null;
   /** The latest at which most outstanding messages had been redelivered, within reach of a removing setting. */
   failingNearLimit: Pick<ConsumerReading, 'row' | 'stamp'> | null = null;
+  repeats: Repeats | null = null;
   /** The first reading from its present leader, if it had another. */
   electedAt: LocalMs | null = null;
   /** It has had no responding leader since the latest reading. */
@@ -109,6 +111,7 @@ export class ConsumerLedger {
     this.lost = extendSpell(this.lost, { since, lastAt, count: lost, setting: this.#setting });
     this.givenUp = extendSpell(this.givenUp, { since, lastAt, count: givenUp, setting: null });
     this.overtaken = extendSpell(this.overtaken, { since, lastAt, count: overtaken, setting });
+    this.repeats = givenUp > 0 ? null : advanceRepeats(this.repeats, before, now, delivered.most);
     if (!hasSameLeader(before, now)) this.electedAt = now.stamp.at;
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
     if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > 2 * delivered.most)

@@ -50,6 +50,10 @@ const titleValuesOf = oncePer(({ code, values }: Finding) =>
   isLossCode(code) ? {} : Object.fromEntries(Object.entries(values).filter(([name]) => titleValues.includes(name))),
 );
 
+export function spellKey({ code, subject }: Pick<FindingSpell, 'code' | 'subject'>): string {
+  return `${code} ${subjectKey(subject)}`;
+}
+
 interface OpenSpell {
   readonly spell: FindingSpell;
   lastSeen: LocalMs;
@@ -62,6 +66,8 @@ export class FindingLog {
   #ended: readonly FindingSpell[] = [];
   #problems: readonly Finding[] = [];
   #open = new Map<string, OpenSpell>();
+  /** What an earlier run left open, while its findings are checked again. */
+  readonly #awaited = new Map<string, OpenSpell>();
   /** The latest findings by id, with when each was last one of an outage. */
   #raised = new Map<string, number>();
 
@@ -76,31 +82,49 @@ export class FindingLog {
       ofOutages.includes(code) || (code === 'replicaDetached' && lastSeen - (raised.get(id) ?? 0) < timeToRejoin);
     const problems = findings.filter((one) => one.severity !== 'advice' && !one.intent && !isOfOutage(one));
     // Most rules run less often than this is called, and a finding may have thousands of subjects.
-    if (!sameItems(problems, this.#problems)) this.#advance(problems, allSubjects);
+    if (this.#awaited.size > 0 || !sameItems(problems, this.#problems)) this.#advance(problems, allSubjects);
     this.#problems = problems;
     this.#raised = raised;
   }
 
   #advance(problems: readonly Finding[], allSubjects: (id: string) => readonly FindingSubject[] | null): void {
     const open = new Map<string, OpenSpell>();
-    for (const finding of problems)
+    const awaited = this.#awaited.size;
+    for (const finding of problems.filter(({ isUnchecked }) => !isUnchecked))
       for (const subject of (allSubjects(finding.id) ?? []).slice(0, maxSpells)) {
         // The cluster and a meta group can have several findings of one code.
         const key = `${finding.code} ${subject.kind === 'cluster' || subject.kind === 'meta' ? finding.id : subjectKey(subject)}`;
-        open.set(key, this.#continued(open.get(key) ?? this.#open.get(key), finding, subject));
+        const earlier = awaited > 0 ? this.#takeAwaited(spellKey({ code: finding.code, subject })) : undefined;
+        open.set(key, this.#continued(earlier ?? open.get(key) ?? this.#open.get(key), finding, subject));
       }
+    const unchecked = new Set(problems.flatMap(({ code, isUnchecked }) => (isUnchecked ? code : [])));
+    const unseen = [...this.#awaited].flatMap(([key, { spell, lastSeen }]) =>
+      !unchecked.has(spell.code) && this.#awaited.delete(key) ? cutShort(spell, lastSeen) : [],
+    );
     const ended = [...this.#open].flatMap(([key, { spell, lastSeen }]) =>
       open.has(key) ? [] : { ...spell, to: lastSeen },
     );
-    const hasChanged = ended.length > 0 || [...open].some(([key, one]) => this.#open.get(key) !== one);
+    const hasChanged = ended.length + unseen.length > 0 || [...open].some(([key, one]) => this.#open.get(key) !== one);
     this.#open = open;
-    if (hasChanged) this.#list([...this.#ended, ...ended]);
+    if (hasChanged) this.#list([...this.#ended, ...unseen, ...ended]);
   }
 
-  /** Puts the spells of a run that stopped at `stoppedAt` before this run's. */
-  restore(earlier: readonly FindingSpell[], stoppedAt: LocalMs): void {
-    const closed = earlier.map((one) => (one.to === null ? { ...one, to: stoppedAt, isCutShort: true as const } : one));
+  /** Puts the spells of a run that watched until `lastSeen` before this run's. Those of `unchecked` findings stay open. */
+  restore(earlier: readonly FindingSpell[], lastSeen: LocalMs, unchecked: readonly Finding[] = []): void {
+    const codes = new Set(unchecked.map(({ code }) => code));
+    const closed = earlier.flatMap((spell) => {
+      if (spell.to !== null) return spell;
+      if (!codes.has(spell.code) || this.#awaited.has(spellKey(spell))) return cutShort(spell, lastSeen);
+      this.#awaited.set(spellKey(spell), { spell, lastSeen });
+      return [];
+    });
     this.#list([...closed, ...this.#ended]);
+  }
+
+  #takeAwaited(key: string): OpenSpell | undefined {
+    const awaited = this.#awaited.get(key);
+    this.#awaited.delete(key);
+    return awaited;
   }
 
   #continued(known: OpenSpell | undefined, finding: Finding, subject: FindingSubject): OpenSpell {
@@ -113,8 +137,12 @@ export class FindingLog {
   #list(ended: readonly FindingSpell[]): void {
     const oldest = (ended.at(-1)?.to ?? 0) - historyLength;
     this.#ended = withinRoom(ended.filter(({ to }) => (to ?? 0) >= oldest));
-    this.spells = [...this.#ended, ...[...this.#open.values()].map(({ spell }) => spell)];
+    this.spells = [...this.#ended, ...[...this.#awaited.values(), ...this.#open.values()].map(({ spell }) => spell)];
   }
+}
+
+export function cutShort(spell: FindingSpell, lastSeen: LocalMs): FindingSpell {
+  return { ...spell, to: lastSeen > spell.from ? lastSeen : spell.from, isCutShort: true };
 }
 
 /** Drops the oldest of the most frequent codes, so that one failure of thousands displaces no other. */

@@ -23,6 +23,8 @@ export interface Finding {
   readonly asOf?: LocalMs;
   /** Set if it is intended for all its subjects: the id of the first one's intent. */
   readonly intent?: string;
+  /** It was open when the service stopped, and is being checked again. Its evidence is that of `lastSeen`. */
+  readonly isUnchecked?: true;
   /** `quiet`: recovered, but not for long enough to be cleared. */
   readonly phase: 'open' | 'quiet';
 }

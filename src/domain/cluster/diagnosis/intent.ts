@@ -21,6 +21,7 @@ export const intendableCodes = [
   'replicasRemoved',
   'messagesUnreachable',
   'messagesDiscarded',
+  'schedulesDiscarded',
   'consumerMissed',
   'consumerUnbound',
   'consumerNoPulls',
@@ -36,6 +37,7 @@ export const intendableCodes = [
   'consumerMaxDeliver',
   'leafRemoteDown',
   'storageReserved',
+  'accountReserved',
   'connectionChurn',
   'apiErrors',
 ] as const satisfies readonly FindingCode[];

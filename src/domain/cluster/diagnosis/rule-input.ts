@@ -17,6 +17,7 @@ import type { Comparisons } from '#domain/cluster/verification/comparison.ts';
 import type { AccountSources } from './accounts/sources.ts';
 import type { Deviation } from './expected/deviation.ts';
 import type { Finding } from './finding.ts';
+import type { Rechecks } from './rechecks.ts';
 
 /** What the engine knows, for the rules. */
 export interface RuleSources extends AccountSources {
@@ -46,10 +47,14 @@ export interface RuleSources extends AccountSources {
   readonly comparisons?: Comparisons | undefined;
   /** What restarts have taken, until it is back or a person closes the incident. */
   readonly losses: readonly Loss[];
+  /** What streams held that may be lost. */
+  readonly doubted?: readonly RememberedStream[];
   /** The streams that the service's cluster had, while nothing at its address is recognised. */
   readonly unrecognised: readonly RememberedStream[] | null;
   /** Of the accounts whose advisories arrive. Each consumer's are in order of time. */
   readonly failedMessages: readonly FailureAdvisory[];
+  /** What a stream or consumer had when the service stopped, by its key. */
+  readonly earlierSpell?: Rechecks['earlierSpell'] | undefined;
   /** Of the whole cluster. */
   readonly replicaRemovals?: (() => ReadonlyMap<StreamKey, ReplicaRemoval>) | undefined;
   /** One stream of each conversion or failover that has stopped while applications wait for it. */

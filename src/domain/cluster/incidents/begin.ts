@@ -13,6 +13,9 @@ export interface UnwatchedPeriod {
 /** After a connection is made, it takes up to this long (ms) until the streams of a large cluster have been read. */
 const firstReading: DurationMs = 30_000;
 
+/** A server that does not respond is known to be down after this long (ms). */
+const timeToMiss: DurationMs = 10_000;
+
 /** When the trouble that a model shows began. `gap`: the latest time in which Conclave was not watching. */
 export function beginOf(model: ClusterModel, gap: UnwatchedPeriod): IncidentTime {
   const lastResponses = model.summary.unresponsive.map(({ since }) => since);
@@ -23,8 +26,9 @@ export function beginOf(model: ClusterModel, gap: UnwatchedPeriod): IncidentTime
     const isAnnounced = [...model.servers.values()].some(
       ({ presence }) => presence.kind === 'silent' && presence.since === at && presence.announced === 'shutdown',
     );
+    const wasMissed = gap.from !== null && at < gap.from - timeToMiss;
     // It may have responded to others for as long as Conclave was not asking.
-    return at < gap.to && !isAnnounced ? { kind: 'unseen', from: at, at: gap.to } : { kind: 'seen', at };
+    return at < gap.to && !isAnnounced && !wasMissed ? { kind: 'unseen', from: at, at: gap.to } : { kind: 'seen', at };
   }
   return at < gap.to + firstReading ? { kind: 'unseen', from: gap.from, at } : { kind: 'seen', at };
 }

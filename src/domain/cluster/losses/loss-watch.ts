@@ -5,6 +5,7 @@ import { blockKey, type Inventory, type RememberedStream } from '#domain/cluster
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { isReported, type Damage } from './compare.ts';
 import { isHeld, keyOfHeld, type HeldStream, type Loss } from './loss.ts';
+import { mayBeOnDisk } from './on-disk.ts';
 import { areStartsKnown } from './restarts.ts';
 import {
   advance,
@@ -89,7 +90,9 @@ export class LossWatch {
   giveUp(model: ClusterModel): readonly Loss[] {
     return [...this.#streams].flatMap(([key, watched]) => {
       const doubt = isReported(model.streams.get(key)) ? watched.doubt : gone(watched, model.now);
-      return doubt ? lossOf(watched, withRestarts(model, watched, doubt), model.now) : [];
+      return doubt && watched.onDiskAt === undefined
+        ? lossOf(watched, withRestarts(model, watched, doubt), model.now)
+        : [];
     });
   }
 
@@ -103,6 +106,10 @@ export class LossWatch {
       const { held } = watched;
       const doubt = (watched.doubt = withRestarts(model, watched, watched.doubt));
       const { damage, since, asOf, servers } = doubt;
+      if (damage === 'gone' && mayBeOnDisk(model, watched)) {
+        doubted.push(held);
+        continue;
+      }
       if (since === null || asOf - since < settlingTime[damage]) {
         if (servers.length > 0) doubted.push(held);
         continue;

@@ -17,6 +17,8 @@ export interface WatchedStream {
   /** When messages were last seen to be removed from it. */
   removedAt: LocalMs | null;
   doubt: Doubt | null;
+  /** When a server was last known to have its files without running it, or might still have. */
+  onDiskAt?: LocalMs | undefined;
   /** Set for a stream in the memory of one server. Of its messages, only these count: a consumer has yet to get them. */
   unread?: number | undefined;
 }
@@ -51,6 +53,7 @@ export function advance(
 ): void {
   if (removedFrom(held.state) > removedFrom(watched.held.state)) watched.removedAt = held.lastSeen;
   watched.held = held;
+  watched.onDiskAt = undefined;
   watched.unread = unread;
   if (watched.reporter?.id !== reporter.id) watched.reporter = reporter;
 }

@@ -20,12 +20,13 @@ export interface Quota {
   readonly memory: Gauge;
   /** The servers multiply a tier's configured storage and memory limits by its number of replicas. */
   readonly factor: number;
+  /** By the streams' `max_bytes`, counted like the usage. */
   readonly reservedStorage: Count | null;
   readonly reservedMemory: Count | null;
   readonly streams: Gauge;
   /** The limit applies to each stream, so this counts the consumers of the stream that has the most. */
   readonly consumers: Gauge;
-  /** When the account's API last reported these limits and reservations. `null`: it did not. */
+  /** When the account's API last reported these limits. `null`: it did not. */
   readonly infoAt: LocalMs | null;
 }
 
@@ -63,6 +64,11 @@ export function shareOf({ used, limit }: Gauge): number | null {
   if (used === null || limit === null || limit === 'unlimited') return null;
   if (limit === 0) return used === 0 ? null : 1;
   return approximate(used) / approximate(limit);
+}
+
+/** What the streams reserve of a limit. No further stream fits once that is all. */
+export function reservedGauge(quota: Quota, resource: 'storage' | 'memory'): Gauge {
+  return { used: resource === 'storage' ? quota.reservedStorage : quota.reservedMemory, limit: quota[resource].limit };
 }
 
 export function fullnessOf(share: number | null): 'warn' | 'crit' | null {

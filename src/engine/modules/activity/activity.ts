@@ -12,6 +12,7 @@ import { ActivityLog } from './activity-log.ts';
 import { assetSubject, serverSubject, threadOf, type ActivitySubject } from './activity-subject.ts';
 import { RecentIds } from './recent-ids.ts';
 import { StreamChanges, targetOf } from './stream-changes.ts';
+import { unendedEntries } from './unended-entries.ts';
 
 const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ClusterEventKind>> = {
   running: 'evacuationBegun',
@@ -31,6 +32,8 @@ export class Activity {
   readonly #seen = new RecentIds();
   /** The last recorded evacuation state. */
   #evacuation: Pick<EvacuationRun, 'server' | 'state'> | null = null;
+  /** The servers whose silence is listed, and whose return is not. */
+  readonly #silent = new Set<string>();
   #accounts: ClusterModel['accounts'] = new Map();
 
   get rows(): ReadonlyMap<string, ActivityRow> {
@@ -64,6 +67,13 @@ export class Activity {
     this.#evacuation = run;
   }
 
+  /** Goes on from an earlier run's entries, so that what was down then is listed when it is back. */
+  resume(): void {
+    for (const [key, row] of unendedEntries(this.log.rows.values()))
+      if (row.place?.kind === 'stream') this.#streams.wasDown(row.place.stream);
+      else this.#silent.add(key);
+  }
+
   notRunning(from: LocalMs, to: LocalMs): void {
     this.log.add({ kind: 'notRunning', since: from, at: to, subject: '' });
   }
@@ -89,7 +99,7 @@ export class Activity {
       this.#forgetDeleted(next.streams);
     }
     this.#streams.compare(next, previous);
-    if (next.servers === previous?.servers) return;
+    if (next.servers === previous?.servers && this.#silent.size === 0) return;
     for (const [name, server] of next.servers) {
       const before = previous?.servers.get(name);
       if (before) this.#compareServer(server, before, at);
@@ -124,7 +134,9 @@ export class Activity {
     }
     const [was, is] = [before.presence.kind, server.presence.kind];
     if (was === 'answering' && is === 'silent') this.log.add({ kind: 'silence', at, ...about });
-    if (was === 'silent' && is === 'answering') this.log.add({ kind: 'return', at, ...about });
+    if (is === 'silent') this.#silent.add(server.name);
+    // Its state is unknown in between if Conclave's own connection was down.
+    if (is === 'answering' && this.#silent.delete(server.name)) this.log.add({ kind: 'return', at, ...about });
   }
 
   /** Stream and meta group elections are taken from the models instead, which name both leaders. */

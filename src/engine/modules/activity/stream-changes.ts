@@ -17,13 +17,25 @@ interface KnownStream {
 /** Lists the outages and moves of the streams that have been seen with a leader. */
 export class StreamChanges {
   readonly #known = new Map<StreamKey, KnownStream>();
+  /** Those that an earlier run left unavailable. */
+  readonly #wereDown = new Set<StreamKey>();
 
   constructor(private readonly log: ActivityLog) {}
+
+  wasDown(key: StreamKey): void {
+    if (this.#known.get(key)?.downSince == null) this.#wereDown.add(key);
+  }
 
   compare({ streams, link, now }: ClusterModel, previous: ClusterModel | null): void {
     if (link !== 'live') {
       for (const known of this.#known.values()) known.downSince &&= 'unseen';
       return;
+    }
+    for (const key of this.#wereDown) {
+      const stream = streams.get(key);
+      if (stream?.group.leadership.kind !== 'led' || isUnavailable(stream)) continue;
+      this.#wereDown.delete(key);
+      this.log.add({ kind: 'streamAvailable', at: now, ...targetOf(stream) });
     }
     if (streams === previous?.streams) return;
     for (const [key, stream] of streams) if (stream !== previous?.streams.get(key)) this.#see(stream, now);

@@ -2,12 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { ActivityRow } from '#domain/actions/audit/activity.ts';
 import { accountId, domainName, streamKey, streamName } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
+import type { RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { streamUnrecovered } from '#domain/cluster/diagnosis/replicas/stream-offline.ts';
 import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
 import type { ReportedStreamConfig } from '#domain/replies/jsz.ts';
 import { aCluster, at, clockSkew, live, streamState, type TestCluster } from '#testing/builders.ts';
 import { fakeClock } from '#testing/fakes/fake-clock.ts';
+import { aFinding } from '#testing/incidents.ts';
+import { englishTranslator } from '#testing/messages.ts';
 import { Replay } from '#testing/replay.ts';
 import { disconnected, reporting, threeServers, withOrders } from '#testing/replica-states.ts';
+import { sourcesOf } from '#testing/rule-sources.ts';
+import { describeFinding } from '#text/findings/finding-text.ts';
 import { worker } from '#testing/work-states.ts';
 import { memoryDocumentStore, type ClusterDocuments } from '#engine/storage/document-store.ts';
 import { LossBook, type LossBookDeps } from './loss-book.ts';
@@ -345,5 +351,43 @@ describe('a loss', () => {
     await run.keep(state, 4000);
     await run.book.handOver(run.replay.model, next.documents);
     expect(await next.keep(state, 4000)).toEqual(losses);
+  });
+});
+
+describe('a server that has the files of a stream and does not run it', () => {
+  const error = {
+    account: accountId('APP'),
+    stream: streamName('ORDERS'),
+    text: "JetStream stream 'APP > ORDERS' could not be recovered",
+  };
+  const checked =
+    (state: State, ...errors: object[]): State =>
+    (ms, elapsed) => ({
+      observations: [
+        ...state(ms, elapsed).observations,
+        ...restarted.up.map((name) => restarted.healthOf(name, ms + 30, ...(name === 'n1' ? errors : []))),
+      ],
+    });
+
+  it('has lost nothing until the files are gone too', async () => {
+    const run = new Run();
+    await run.keep(holding(withOrders), 20_000);
+    expect(await run.keep(checked(gone, error), 200_000)).toEqual([]);
+    expect(await run.keep(checked(gone), 100_000)).toEqual(['streamsDropped 100']);
+  });
+
+  it('is told to put its cluster block back', async () => {
+    const run = new Run();
+    await run.keep(holding(withOrders), 20_000);
+    await run.keep(checked(gone, error), 100_000);
+    const { model, facts } = run.replay;
+    const input = { ...sourcesOf(model, facts, { doubted: run.book.doubted }), isRaised: () => false, ruleErrors: [] };
+    const [result] = streamUnrecovered(input);
+    expect(result).toMatchObject({ candidate: { code: 'streamOffline', subjects: [{ name: 'APP / ORDERS' }] } });
+    const { code, subjects, values } = (result as Extract<RuleResult, { kind: 'bad' }>).candidate;
+    const finding = aFinding({ code, subjects, values });
+    const { evidence, steps } = describeFinding(await englishTranslator(), finding);
+    expect(evidence).toMatch(/^n1 now runs without a cluster, and cannot run replicated streams/);
+    expect(steps).toEqual([expect.stringContaining('Put the cluster block back'), expect.stringContaining('to R1')]);
   });
 });

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { ServerName } from '#domain/base/ids.ts';
 import type { DurationMs, LocalMs } from '#domain/base/time.ts';
 import { streamsIn, type Inventory } from '#domain/cluster/inventory/inventory.ts';
 import { rememberedStream, storeStream } from '#domain/cluster/inventory/stored.ts';
@@ -13,7 +14,7 @@ import {
   withoutOldEnds,
   type Ledger,
 } from '#domain/cluster/losses/ledger.ts';
-import { isHeld, type HeldStream, type Loss } from '#domain/cluster/losses/loss.ts';
+import { isHeld, lossId, type HeldStream, type Loss } from '#domain/cluster/losses/loss.ts';
 import { LossWatch } from '#domain/cluster/losses/loss-watch.ts';
 import { restartedHolders } from '#domain/cluster/losses/restarts.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
@@ -72,6 +73,10 @@ export class LossBook {
       : new Map([...open].filter(([, { at }]) => clock.now() - at < unattendedTime));
   }
 
+  get doubted(): readonly HeldStream[] {
+    return this.#watch.doubted;
+  }
+
   /** There may be a loss that is not listed yet. */
   get isChecking(): boolean {
     const isLoading = this.#deps.takeEarlier !== undefined && (this.#awaitsEarlier || !this.#isRead);
@@ -123,8 +128,22 @@ export class LossBook {
     const losses = [...all].filter(
       ({ held }) => restartedHolders(model, held, [held.lastSeen, model.now], null).isHalf,
     );
-    if (losses.length > 0)
-      await to.write(ledgerKind, storeLedger(withLosses(readLedger(await to.read(ledgerKind)), losses)));
+    // A server without a cluster may have the files without running them, which its health will tell the new session.
+    const isAlone = (name: ServerName) => {
+      const server = model.servers.get(name);
+      return server?.cluster === null && server.upSince !== null;
+    };
+    const { doubts = [], certain = [] } = Object.groupBy(losses, (loss) => {
+      const isNew = loss.code === 'streamsDropped' && loss.cause === undefined && !this.#ledger.open.has(lossId(loss));
+      return isNew && loss.servers.some(isAlone) ? 'doubts' : 'certain';
+    });
+    if (doubts.length > 0)
+      await to.write(
+        doubtsKind,
+        doubts.map(({ held }) => storeStream(held)),
+      );
+    if (certain.length > 0)
+      await to.write(ledgerKind, storeLedger(withLosses(readLedger(await to.read(ledgerKind)), certain)));
   }
 
   /** Returns whether there is something to store. */

@@ -17,6 +17,7 @@ import { canBeIntended, intentId, intentsCovering } from '#domain/cluster/diagno
 import { justFull } from '#domain/cluster/diagnosis/just-full.ts';
 import { withOutageTimes } from '#domain/cluster/diagnosis/outage-times.ts';
 import { isOver, mutedServersOf } from '#domain/cluster/diagnosis/planned-stop.ts';
+import { Rechecks } from '#domain/cluster/diagnosis/rechecks.ts';
 import type { ReadinessInput } from '#domain/cluster/diagnosis/report/readiness.ts';
 import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 import { createRules } from '#domain/cluster/diagnosis/rules.ts';
@@ -56,6 +57,9 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   problems: ProblemCount | null = null;
   /** What the rules read last. */
   sources: RuleSources | null = null;
+  readonly rechecks = new Rechecks();
+  /** The earlier run's findings that the incidents have been made with. */
+  #earlier = this.rechecks.earlier;
   readonly #expected: ExpectedModule['list'];
   readonly #deps: ModuleContext;
   readonly #outages: IncidentRecordsModule;
@@ -115,13 +119,19 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     this.#losses.observe(model, this.#deps.host.inventory);
     this.sources = {
       ...this.#readSources(model),
+      earlierSpell: this.rechecks.earlierSpell,
       deviations: this.#expected.deviations,
       losses: [...this.#losses.open.values()],
+      doubted: this.#losses.doubted,
       unrecognised: this.#deps.storage.stranger?.missing ?? null,
     };
     this.#diagnosis.intend(this.#triage.intents);
     this.#diagnosis.observe(this.sources);
-    const { findings, unlisted } = this.#diagnosis;
+    this.rechecks.observe(this.#diagnosis, model);
+    const [{ unlisted }, { findings, earlier }] = [this.#diagnosis, this.rechecks];
+    // An incident keeps its start, and those of the first polls did not know theirs.
+    if (earlier !== this.#earlier && earlier.length > 0) this.incidents = new Map();
+    this.#earlier = earlier;
     const outages = incidentsOf(this.#outages.log);
     const incidents = withOutageTimes(advanceIncidents(this.incidents, findings, model), this.incidents, outages);
     const decisions = this.#triage.current(incidents, model.now);

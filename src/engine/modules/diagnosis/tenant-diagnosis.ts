@@ -5,6 +5,9 @@ import { Diagnosis } from '#domain/cluster/diagnosis/diagnosis.ts';
 import { countProblems, type ProblemCount } from '#domain/cluster/diagnosis/incident.ts';
 import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/incident-board.ts';
 import { justFull } from '#domain/cluster/diagnosis/just-full.ts';
+import { Rechecks } from '#domain/cluster/diagnosis/rechecks.ts';
+import { accountOfSubject } from '#domain/cluster/diagnosis/finding-record.ts';
+import { workCodes } from '#domain/cluster/diagnosis/work/codes.ts';
 import type { ReadinessInput } from '#domain/cluster/diagnosis/report/readiness.ts';
 import type { FailureAdvisory, RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 import { createTenantRules } from '#domain/cluster/diagnosis/tenant-rules.ts';
@@ -13,7 +16,7 @@ import { incidentsOf } from '#domain/cluster/incidents/log.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { groupedOnce } from '#lib/grouped-once.ts';
 import type { TenantContext, TopicReaders } from '#engine/session/module.ts';
-import { IncidentRecords } from '#engine/modules/incident-records/module.ts';
+import type { IncidentRecords } from '#engine/modules/incident-records/module.ts';
 import type { DiagnosisModule } from './module.ts';
 import { readinessTopic } from './readiness-topic.ts';
 
@@ -27,12 +30,14 @@ export class TenantDiagnosis {
   incidents: Incidents = new Map();
   problems: ProblemCount = countProblems([], 0);
   readonly #diagnosis: Diagnosis;
-  readonly #outages = new IncidentRecords();
+  readonly #rechecks = new Rechecks();
   #input: ReadinessInput | null = null;
 
   constructor(
     private readonly tenant: TenantContext,
-    private readonly whole: Pick<DiagnosisModule, 'sources' | 'losses'>,
+    private readonly whole: Pick<DiagnosisModule, 'sources' | 'losses' | 'rechecks'>,
+    /** Updated before this. */
+    private readonly outages: Pick<IncidentRecords, 'log'>,
     onError: (error: unknown) => void,
   ) {
     this.#diagnosis = new Diagnosis(createTenantRules(), onError);
@@ -61,6 +66,7 @@ export class TenantDiagnosis {
       behind: all.behind,
       comparisons: all.comparisons,
       heldStreams: all.heldStreams,
+      earlierSpell: all.earlierSpell,
       trends: null,
       varz: null,
       links: () => null,
@@ -80,11 +86,21 @@ export class TenantDiagnosis {
       hasExpectedList: false,
       attempt: null,
     };
-    const incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);
-    this.#outages.update(model);
-    this.incidents = withOutageTimes(incidents, this.incidents, incidentsOf(this.#outages.log));
+    if (this.#rechecks.earlier.length === 0) this.#takeAwaited();
+    this.#rechecks.observe(this.#diagnosis, model);
+    const incidents = advanceIncidents(this.incidents, this.#rechecks.findings, model);
+    this.incidents = withOutageTimes(incidents, this.incidents, incidentsOf(this.outages.log));
     const counted = countProblems([...this.incidents.values()], this.#diagnosis.unlisted);
     this.problems = keepIdentity(this.problems, { ...counted, ...justFull(model, this.#diagnosis, new Map()) });
+  }
+
+  /** Only the findings about streams' and consumers' work, whose evidence is of one account. */
+  #takeAwaited(): void {
+    const own = this.whole.rechecks.awaited.filter(
+      ({ code, subjects }) =>
+        workCodes.some((one) => one === code) && subjects.every((one) => accountOfSubject(one) === this.tenant.account),
+    );
+    if (own.length > 0) this.#rechecks.restore(own.map((one) => ({ ...one, causedBy: [] })));
   }
 }
 

@@ -20,7 +20,7 @@ it('gives a tenant its own part of a finding, and none of the provider’s findi
     aFinding({ code: 'consumerMissing', subjects }),
   ];
   const module = new FindingRecordsModule({
-    modules: { get: () => ({ findings, allSubjects: () => subjects }) },
+    modules: { get: () => ({ rechecks: { findings }, allSubjects: () => subjects }) },
   } as never);
   module.update();
   const read = ({ topics }: TopicSource, history: HistoryQuery) => [

@@ -19,7 +19,7 @@ export class FindingRecordsModule implements EngineModule {
   }
 
   update(): void {
-    const { findings } = this.#diagnosis;
+    const { findings } = this.#diagnosis.rechecks;
     if (findings !== this.#findings) this.log.observe(findings, (id) => this.#diagnosis.allSubjects(id));
     this.#findings = findings;
     this.#whole.update();

@@ -1,11 +1,13 @@
 import type { StreamKey } from '#domain/base/ids.ts';
 import type { LocalMs } from '#domain/base/time.ts';
 import type { FindingLog } from '#domain/cluster/diagnosis/finding-log.ts';
+import type { Rechecks } from '#domain/cluster/diagnosis/rechecks.ts';
 import type { AdvisoryCursor } from '#domain/failures/advisory-streams.ts';
 import type { ListeningRecord } from '#domain/failures/listening.ts';
 import type { EngineModule, ModuleContext } from '#engine/session/module.ts';
 import { ActionsModule } from '#engine/modules/actions/module.ts';
 import { ActivityModule } from '#engine/modules/activity/module.ts';
+import { DiagnosisModule } from '#engine/modules/diagnosis/module.ts';
 import { EvacuationModule } from '#engine/modules/evacuation/module.ts';
 import { FailuresModule } from '#engine/modules/failures/module.ts';
 import { FindingRecordsModule } from '#engine/modules/finding-records/module.ts';
@@ -24,6 +26,7 @@ export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'failu
   readonly leaderships: LeadershipsModule;
   readonly incidents: IncidentRecords;
   readonly findings: FindingLog;
+  readonly rechecks: Rechecks;
   readonly lag: LagModule;
   readonly trends: TrendsModule;
   readonly runs: RunsModule;
@@ -47,6 +50,7 @@ export class HistoryModule implements EngineModule {
       leaderships: modules.get(LeadershipsModule),
       incidents: modules.get(IncidentRecordsModule),
       findings: modules.get(FindingRecordsModule).log,
+      rechecks: modules.get(DiagnosisModule).rechecks,
       lag: modules.get(LagModule),
       trends: modules.get(TrendsModule),
       runs: modules.get(RunsModule),

@@ -2,9 +2,11 @@ import { accountOfEntry, type EntryOutline } from '#domain/actions/audit/activit
 import type { AccountId, StreamKey } from '#domain/base/ids.ts';
 import { localMs, type LocalMs } from '#domain/base/time.ts';
 import type { AffectedStream, IncidentRecord } from '#domain/cluster/incidents/incident.ts';
-import { affectedStreamsOf, maxIncidents, maxNamedStreams } from '#domain/cluster/incidents/log.ts';
+import { noImpact } from '#domain/cluster/incidents/impact.ts';
+import { affectedStreamsOf, maxIncidents, maxNamedStreams, type IncidentLog } from '#domain/cluster/incidents/log.ts';
 import { streamOfPart } from '#domain/cluster/model/cluster-part.ts';
 import type { ActivityLog } from '#engine/modules/activity/activity-log.ts';
+import { unendedEntries } from '#engine/modules/activity/unended-entries.ts';
 
 /**
  * An account's outages up to a time, from the entries about its streams. The cluster's records would not do: their
@@ -35,4 +37,14 @@ export function earlierOutages(log: ActivityLog, account: AccountId, until: Loca
     unavailable: affectedStreamsOf([...streams.values()], maxNamedStreams),
     degraded: { count: 0, named: [] },
   }));
+}
+
+/** What an account's incidents begin with. Conclave has been watching for as long as it has watched the cluster. */
+export function joinedLog(whole: IncidentLog, log: ActivityLog, account: AccountId, now: LocalMs): IncidentLog {
+  const down = [...unendedEntries(log.rows.values()).values()].filter(
+    (row) => row.kind === 'streamUnavailable' && accountOfEntry(row) === account,
+  );
+  const begin = { kind: 'seen', at: localMs(Math.min(...down.map(({ at }) => at))) } as const;
+  const open = { begin, unseenSince: null, hasGap: false, impact: noImpact, suspectedAt: now };
+  return { ...whole, ended: [], open: down.length === 0 ? null : open };
 }

@@ -23,6 +23,10 @@ export class IncidentRecords implements TopicSource {
 
   update(model: ClusterModel): void {
     this.log = advanceIncidents(this.log, model);
+    this.dropUnwanted();
+  }
+
+  dropUnwanted(): void {
     this.#reads.dropUnwanted();
     this.#selectors.dropUnwanted();
   }

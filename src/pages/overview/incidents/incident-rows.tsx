@@ -218,6 +218,6 @@ export function IncidentAge({ incident, isLive }: { readonly incident: Incident;
   const { t } = useTranslation();
   const { begin, end } = timesOf(incident);
   if (end !== null) return t('incidents:lasted', { duration: formatAge(Math.max(0, end - begin)) });
-  if (isLive) return <Age at={begin} />;
+  if (isLive) return leadFinding(incident).isUnchecked ? t('incidents:checkingAgain') : <Age at={begin} />;
   return <Message id="incidents:lastSeen" elements={{ age: <Age at={leadFinding(incident).lastSeen} /> }} />;
 }

@@ -52,6 +52,7 @@ export default {
     none: '(no limit)',
     unknown: '(limit unknown)',
     several: '(split limits)',
+    reserved: '({{share}} reserved)',
     fullest: '({{quota}} at {{share}})',
     oneStream: '({{share}} on a stream)',
     share: '{{share}} of the limit used',
@@ -66,9 +67,8 @@ export default {
   },
   why: {
     connections: 'Servers report connection limits only in operator mode.',
-    limits: 'Only the account’s API reports stream and consumer limits and reservations, and it has not responded.',
+    limits: 'Only the account’s API reports stream and consumer limits, and it has not responded.',
     tiers: 'Only the account’s API reports the usage of each tier, and it has not responded.',
-    reserved: 'Only the account’s API reports reservations, and it has not responded.',
   },
   traffic: {
     title: 'Connections and traffic are unknown, and accounts without JetStream are not listed',

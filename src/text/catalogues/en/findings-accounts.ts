@@ -18,6 +18,13 @@ export default {
       'Open the account’s page, and find the streams that grow.\nGive them a maximum size or age, or get their consumers working again.\nIf the growth is intended, raise the account’s limit.',
     avoid: 'Do not raise the limit beyond what the servers can store.',
   },
+  accountReserved: {
+    title: '{{TheAccount}} has little storage left to reserve',
+    evidence: 'Its streams reserve {{used}} of the {{limit}} in {{setting}} ({{share}}), counting every replica.',
+    risk: 'A stream or bucket whose max_bytes exceeds the rest cannot be created, however little is stored.',
+    steps: 'Look for streams whose max_bytes is far above their size.\nLower those limits, or raise the account’s.',
+    avoid: 'Do not lower max_bytes below a stream’s size: its oldest messages would be deleted.',
+  },
   accountNearlyFull: {
     title: '{{TheAccount}} is {{share}} full',
     evidence: '{{used}} of {{limit}} is used ({{setting}}), counting every replica.',

@@ -159,7 +159,7 @@ export default {
     evidence: 'Servers without a gateway to it: {{servers}}. Servers with one: {{connected}}.',
     risk: 'Their clients cannot reach subscribers and streams in {{cluster}}.',
     steps:
-      'Check whether the servers of {{cluster}} are running.\nSearch the logs for gateway errors.\nCheck the firewall, DNS and TLS for the gateway port.\nIf {{cluster}} was retired, mute this problem until Conclave stops expecting it, by default after a day.',
+      'Check whether the servers of {{cluster}} are running.\nSearch the logs for gateway errors.\nCheck the firewall, DNS and TLS for the gateway port.\nIf {{cluster}} was retired, remove it from the servers’ gateways, and mute this problem until Conclave stops expecting it, by default after a day.',
     avoid: 'Do not move streams between these clusters.',
   },
   leafMissing: {

@@ -14,8 +14,12 @@ export default {
     title_other: '{{subject}} are offline on their servers',
     evidence: 'The servers report: {{reason}}',
     risk: 'Nothing can be read or written. The data is still there.',
-    steps: 'Run the servers on the version that created the stream, or a later one.',
-    avoid: 'Do not edit, purge or delete the stream.',
+    withoutCluster:
+      '{{server}} now runs without a cluster, and cannot run replicated streams. It still has their files.',
+    unrecovered: '{{server}} has the files, but could not recover them when it started.',
+    steps:
+      'Run the servers on the version that created the stream, or a later one.\nFind the reason in the log of {{server}}, and undo that change. It may be a removed cluster block, another encryption key or an older version.\nPut the cluster block back into the configuration of {{server}}, and start all servers.\nTo continue with one server, first scale the streams to R1 on it, while the cluster runs.',
+    avoid: 'Do not edit, purge or delete the stream, and do not create it again.',
   },
   streamNoQuorum: {
     title_one: '{{subject}} has lost quorum',

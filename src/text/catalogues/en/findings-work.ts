@@ -65,6 +65,26 @@ export default {
       'Look at the subjects of the stream’s oldest messages.\nIf no filter matches them, add a consumer for those subjects.\nIf one does, the filter may have been widened after the consumer passed them, or they may have reached max_deliver. Publish them again and delete the old ones.',
     avoid: 'Do not only widen a filter: a consumer may not go back to messages that it has passed.',
   },
+  schedulesDiscarded: {
+    title_one: '{{subject}} drops its schedules before they fire',
+    title_other: '{{subject}} drop their schedules before they fire',
+    evidence:
+      '{{name}} is an interest stream, and has dropped at least {{messages}} messages since {{since}}. A schedule that no filter matches is never stored. Its consumers’ filters: {{filters}}',
+    risk: 'Their publishers got acknowledgements, but the scheduled messages will never be sent.',
+    steps:
+      'Add a consumer for the schedules’ subjects that no client reads. It holds them until they fire. A work queue or a stream with limits retention needs none.\nPublish the dropped schedules again.',
+    avoid: 'Do not widen a worker’s filter: its ack would remove the schedule too.',
+  },
+  schedulesAtRisk: {
+    title_one: '{{subject}} cannot keep a schedule until it fires',
+    title_other: '{{subject}} cannot keep a schedule until it fires',
+    evidence:
+      '{{name}} allows schedules, but removes a message as soon as no consumer needs it. Its consumers’ filters: {{filters}}',
+    risk: 'A schedule that is removed never fires.',
+    steps:
+      'Let the workers’ filters match only the schedules’ targets.\nIn an interest stream, also add a consumer for the schedules’ subjects that no client reads.',
+    avoid: 'Do not acknowledge a schedule.',
+  },
   messagesDiscarded: {
     title_one: '{{subject}} has removed messages that no consumer got',
     title_other: '{{subject}} have removed messages that no consumer got',
@@ -264,7 +284,7 @@ export default {
       'Nothing was delivered from {{name}} for at least {{still}}, although a client is there. Unprocessed: {{unprocessed}}. Outstanding acks: {{outstanding}} of {{max}}.',
     risk: 'Its messages are not being processed.',
     steps:
-      'Check its client. It may be frozen, or may not respond to flow control requests.\nCheck whether another client is pinned, or rate_limit_bps is very low.\nOtherwise step down the consumer’s leader. That also corrects a wrong count of unprocessed messages.',
+      'Its priority policy is overflow, so the waiting pulls may ask for a min_pending or min_ack_pending that is not reached. Start a worker that pulls without them.\nCheck its client. It may be frozen, or may not respond to flow control requests.\nCheck whether another client is pinned, or rate_limit_bps is very low.\nOtherwise step down the consumer’s leader. That also corrects a wrong count of unprocessed messages.',
     avoid: 'Do not delete and re-create the consumer: it would lose its position.',
   },
   consumerPaused: {
@@ -300,6 +320,8 @@ export default {
     title_other: '{{subject}} keep redelivering messages',
     evidence:
       '{{name}} keeps delivering messages more than once. Redelivered: {{redelivered}}. Outstanding acks: {{outstanding}}.',
+    counted:
+      '{{name}} has made {{deliveries}} deliveries of at most {{messages}} messages since {{since}}. Its ack_wait is {{ackWait}}.',
     risk: 'Work is done twice, or fails again and again. A stream limit may remove such a message before it is acknowledged.',
     steps:
       'Look for errors and timeouts in its clients’ logs.\nIf processing takes longer than ack_wait, raise that, or have the clients pull smaller batches.',

@@ -23,6 +23,7 @@ export default {
   titled: { recovering: 'Recovering: {{title}}', resolved: 'Resolved: {{title}}', cleared: 'Cleared: {{title}}' },
   since: 'since {{time}}',
   lasted: 'lasted {{duration}}',
+  checkingAgain: 'checking again',
   lastSeen: 'last seen {{age}} ago',
   gone: {
     title: 'This incident is not listed',

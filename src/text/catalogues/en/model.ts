@@ -22,7 +22,7 @@ export default {
     silent: 'not responding',
     shutdown: 'shut down',
     lameduck: 'lame duck, no response',
-    neverHeard: 'never responded',
+    neverHeard: 'no response',
     unknown: 'unknown',
   },
   /** The same states with their duration. */

@@ -28,11 +28,11 @@ export default {
     },
     wrongPassword: {
       title: 'Authentication failed',
-      why: 'The user, password, token or key is incorrect, or the user is not allowed to use WebSocket connections (allowed_connection_types).',
+      why: 'The user, password, token or key is incorrect, or the user is not allowed to use WebSocket connections (allowed_connection_types). An auth callout that is down has the same effect.',
       why_service:
-        'The user, password, token or key is incorrect, or the user may not use this type of connection (allowed_connection_types).',
-      next: 'Check the credentials. Any user that works with the nats CLI will do, if it may use WebSocket.',
-      next_service: 'Correct the service’s context or credentials file.',
+        'The user, password, token or key is incorrect, or the user may not use this type of connection (allowed_connection_types). An auth callout that is down has the same effect.',
+      next: 'Check the credentials. Any user that works with the nats CLI will do, if it may use WebSocket. A user in auth_users needs no callout.',
+      next_service: 'Correct the service’s context or credentials file. A user in auth_users needs no callout.',
     },
     badCredentials: {
       title: 'These credentials cannot be read',
@@ -94,7 +94,7 @@ export default {
     },
     noReply: {
       title: 'Connected, but no server is responding',
-      why: 'Authentication succeeded, but Conclave’s requests timed out.',
+      why: 'Conclave’s requests timed out, or its sign-in did, as when an auth callout is down.',
       next: 'If the server is busy or still starting, try again. Otherwise, check the user’s permissions.',
       next_service:
         'Wait if the servers are busy or still starting. Otherwise, check that the user has access to the system account.',

@@ -94,6 +94,7 @@ export default {
   notConnected: {
     title: 'The Conclave service is not connected to the cluster',
     next: 'The service keeps trying, and this page continues automatically.',
+    history: 'Open the history and the audit log',
   },
   rejected: {
     title: 'The cluster rejects the credentials of the Conclave service',

@@ -49,6 +49,7 @@ export default {
     none: '（无限额）',
     unknown: '（限额未知）',
     several: '（分项限额）',
+    reserved: '（已预留 {{share}}）',
     fullest: '（{{quota}} 已用 {{share}}）',
     oneStream: '（某个流已用 {{share}}）',
     share: '已用限额的 {{share}}',
@@ -62,9 +63,8 @@ export default {
   },
   why: {
     connections: '服务器仅在 operator 模式下报告连接限额。',
-    limits: '只有账户的 API 会报告流和消费者的限额以及预留量，但它尚未响应。',
+    limits: '只有账户的 API 会报告流和消费者的限额，但它尚未响应。',
     tiers: '只有账户的 API 会报告各层级的用量，但它尚未响应。',
-    reserved: '只有账户的 API 会报告预留量，但它尚未响应。',
   },
   traffic: {
     title: '连接和流量未知，且不列出未启用 JetStream 的账户',

@@ -15,6 +15,13 @@ export default {
       '请打开该账户的页面，找出正在增长的流。\n请为它们设置最大容量或最长保留时间，或让其消费者恢复工作。\n如果增长符合预期，请提高账户的限额。',
     avoid: '不要把限额提高到超出服务器的存储能力。',
   },
+  accountReserved: {
+    title: '{{TheAccount}} 可预留的存储所剩无几',
+    evidence: '其流已预留 {{used}}，{{setting}} 共 {{limit}}（{{share}}），每个副本都计算在内。',
+    risk: '无论实际存储多少，max_bytes 超过剩余量的流或存储桶都无法创建。',
+    steps: '请查找 max_bytes 远大于实际大小的流。\n请降低这些上限，或提高账户的限额。',
+    avoid: '不要把 max_bytes 降到流的当前大小以下：最旧的消息会被删除。',
+  },
   accountNearlyFull: {
     title: '{{TheAccount}} 的存储已使用 {{share}}',
     evidence: '已使用 {{used}}，限额为 {{limit}}（{{setting}}），每个副本都计算在内。',

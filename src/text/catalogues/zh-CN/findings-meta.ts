@@ -155,7 +155,7 @@ export default {
     evidence: '未与其连接：{{servers}}。已连接的服务器数：{{connected}}。',
     risk: '它们的客户端无法访问 {{cluster}} 中的订阅者和流。',
     steps:
-      '确认 {{cluster}} 的服务器是否在运行。\n在日志中查找网关错误。\n检查网关端口的防火墙、DNS 和 TLS。\n若 {{cluster}} 已退役，请将此问题静音，直到 Conclave 不再等待它（默认一天后）。',
+      '确认 {{cluster}} 的服务器是否在运行。\n在日志中查找网关错误。\n检查网关端口的防火墙、DNS 和 TLS。\n若 {{cluster}} 已退役，请将其从服务器的 gateways 中移除，并将此问题静音，直到 Conclave 不再等待它（默认一天后）。',
     avoid: '不要在这些集群之间移动流。',
   },
   leafMissing: {

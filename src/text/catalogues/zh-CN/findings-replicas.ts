@@ -11,8 +11,11 @@ export default {
     title_other: '{{subject}} 在其服务器上处于离线状态',
     evidence: '服务器报告：{{reason}}',
     risk: '无法读写。数据仍然存在。',
-    steps: '请使用创建该流时的版本或更高版本运行服务器。',
-    avoid: '不要编辑、清除或删除该流。',
+    withoutCluster: '{{server}} 现在不在集群中运行，无法运行多副本的流。它们的文件仍在该服务器上。',
+    unrecovered: '{{server}} 上有其文件，但启动时未能恢复。',
+    steps:
+      '请使用创建该流时的版本或更高版本运行服务器。\n在 {{server}} 的日志中查找原因，并撤销该更改。原因可能是移除了 cluster 配置块、更换了加密密钥或使用了旧版本。\n将 cluster 配置块放回 {{server}} 的配置中，并启动所有服务器。\n若要只保留一台服务器，请先在集群运行时将这些流缩减为该服务器上的 R1。',
+    avoid: '不要编辑、清除或删除该流，也不要重新创建它。',
   },
   streamNoQuorum: {
     title_other: '{{subject}} 已失去法定人数',

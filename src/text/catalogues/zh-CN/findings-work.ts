@@ -54,6 +54,23 @@ export default {
       '查看流中最旧消息的主题。\n如果没有过滤器匹配它们，请为这些主题添加消费者。\n如果有，可能是消费者越过它们之后才放宽了过滤器，或它们达到了 max_deliver。请重新发布并删除旧消息。',
     avoid: '不要只放宽过滤器：消费者可能不会回头处理已越过的消息。',
   },
+  schedulesDiscarded: {
+    title_other: '{{subject}} 在定时消息触发前就将其丢弃',
+    evidence:
+      '{{name}} 是兴趣流，自 {{since}} 起已丢弃至少 {{messages}} 条消息。没有过滤器匹配的定时消息不会被存储。其消费者的过滤器：{{filters}}',
+    risk: '发布者收到了确认，但定时消息永远不会发出。',
+    steps:
+      '为定时消息的主题添加一个没有客户端读取的消费者，它会保留这些消息直到触发。工作队列或按限额保留的流不需要它。\n请重新发布被丢弃的定时消息。',
+    avoid: '不要放宽工作进程的过滤器：它的确认同样会移除定时消息。',
+  },
+  schedulesAtRisk: {
+    title_other: '{{subject}} 无法将定时消息保留到触发',
+    evidence: '{{name}} 允许定时消息，但一旦没有消费者需要某条消息就会将其移除。其消费者的过滤器：{{filters}}',
+    risk: '被移除的定时消息永远不会触发。',
+    steps:
+      '让工作进程的过滤器只匹配定时消息的目标主题。\n在兴趣流中，还需为定时消息的主题添加一个没有客户端读取的消费者。',
+    avoid: '不要确认定时消息。',
+  },
   messagesDiscarded: {
     title_other: '{{subject}} 移除了没有消费者收到的消息',
     evidence:
@@ -225,7 +242,7 @@ export default {
       '虽然有客户端，{{name}} 却至少 {{still}} 没有投递任何消息。未处理：{{unprocessed}}。待确认：{{outstanding}} / {{max}}。',
     risk: '其消息没有得到处理。',
     steps:
-      '检查其客户端。它可能已卡死，或没有响应流量控制请求。\n查看是否固定了另一个客户端，或 rate_limit_bps 是否过低。\n否则请让消费者的领导者退位。这也会纠正错误的未处理消息数。',
+      '其优先级策略为 overflow，等待中的拉取请求所要求的 min_pending 或 min_ack_pending 可能尚未达到。请启动一个不带这些条件的工作进程。\n检查其客户端。它可能已卡死，或没有响应流量控制请求。\n查看是否固定了另一个客户端，或 rate_limit_bps 是否过低。\n否则请让消费者的领导者退位。这也会纠正错误的未处理消息数。',
     avoid: '不要删除并重建该消费者：它会丢失当前位置。',
   },
   consumerPaused: {
@@ -256,6 +273,8 @@ export default {
   consumerRedelivering: {
     title_other: '{{subject}} 不断重新投递消息',
     evidence: '{{name}} 不断重复投递消息。重新投递：{{redelivered}}。待确认：{{outstanding}}。',
+    counted:
+      '自 {{since}} 起，{{name}} 对至多 {{messages}} 条消息投递了 {{deliveries}} 次。其 ack_wait 为 {{ackWait}}。',
     risk: '工作被重复执行，或一再失败。流的限制可能在消息被确认之前将其删除。',
     steps: '在其客户端的日志中查找错误和超时。\n如果处理时间超过 ack_wait，请调高它，或让客户端每次拉取更少的消息。',
     avoid: '不要调低 ack_wait。',

@@ -21,6 +21,7 @@ export default {
   titled: { recovering: '恢复中：{{title}}', resolved: '已解决：{{title}}', cleared: '已解除：{{title}}' },
   since: '始于 {{time}}',
   lasted: '持续 {{duration}}',
+  checkingAgain: '正在重新检查',
   lastSeen: '最后一次发现于 {{age}}前',
   gone: {
     title: '此故障不在列表中',

@@ -21,7 +21,7 @@ export default {
     silent: '无响应',
     shutdown: '已关闭',
     lameduck: '跛脚鸭模式，无响应',
-    neverHeard: '从未响应',
+    neverHeard: '无响应',
     unknown: '未知',
   },
   presenceFor: {

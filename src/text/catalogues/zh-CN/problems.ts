@@ -27,10 +27,11 @@ export default {
     },
     wrongPassword: {
       title: '认证失败',
-      why: '用户名、密码、令牌或密钥不正确，或该用户无权使用 WebSocket 连接（allowed_connection_types）。',
-      why_service: '用户名、密码、令牌或密钥不正确，或该用户无权使用此类连接（allowed_connection_types）。',
-      next: '请检查凭据。能用于 nats CLI 且允许使用 WebSocket 的用户均可登录。',
-      next_service: '请更正服务的上下文或凭据文件。',
+      why: '用户名、密码、令牌或密钥不正确，或该用户无权使用 WebSocket 连接（allowed_connection_types）。auth callout 服务不可用时也会如此。',
+      why_service:
+        '用户名、密码、令牌或密钥不正确，或该用户无权使用此类连接（allowed_connection_types）。auth callout 服务不可用时也会如此。',
+      next: '请检查凭据。能用于 nats CLI 且允许使用 WebSocket 的用户均可登录。auth_users 中的用户无需经过 auth callout。',
+      next_service: '请更正服务的上下文或凭据文件。auth_users 中的用户无需经过 auth callout。',
     },
     badCredentials: {
       title: '无法解析凭据',
@@ -89,7 +90,7 @@ export default {
     },
     noReply: {
       title: '已连接，但没有服务器响应',
-      why: '认证成功，但 Conclave 的请求超时。',
+      why: 'Conclave 的请求超时，或登录超时（例如 auth callout 服务不可用时）。',
       next: '如果服务器繁忙或正在启动，请重试。否则请检查该用户的权限。',
       next_service: '如果服务器繁忙或正在启动，请稍候。否则请确认该用户有权访问系统账户。',
     },

@@ -93,6 +93,7 @@ export default {
   notConnected: {
     title: 'Conclave 服务未连接到集群',
     next: '服务会持续重试，连接后此页面会自动继续。',
+    history: '打开历史记录和审计日志',
   },
   rejected: {
     title: '集群拒绝了 Conclave 服务的凭据',

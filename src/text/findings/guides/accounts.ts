@@ -5,6 +5,7 @@ import type { Guides } from './guide.ts';
 export const accountGuides: Guides<(typeof accountCodes)[number]> = {
   accountConnections: () => [screens('clients')],
   accountLeafNodes: () => [screens('clients')],
+  accountReserved: () => [screens('streams')],
   accountStreams: () => [screens('streams')],
   userJwtExpiring: () => [screens('clients')],
   userJwtExpired: () => [screens('clients')],

@@ -3,6 +3,11 @@ import { host, namedServers, pages, repair, screens, subjectStreams } from './ai
 import type { Guides } from './guide.ts';
 
 export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
+  streamOffline(finding) {
+    if (!('server' in finding.values)) return [[], null, null, null];
+    const log = host('log', namedServers(finding, 'server'));
+    return 'isReplicated' in finding.values ? [null, null, [], []] : [null, log, null, null];
+  },
   streamsDropped: (finding) =>
     'storage' in finding.values
       ? []

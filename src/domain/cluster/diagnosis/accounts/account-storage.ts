@@ -1,6 +1,12 @@
 import { approximate } from '#domain/base/count.ts';
 import { thresholdFor } from '#domain/session/installation/thresholds.ts';
-import type { AccountUsage, Quota } from '#domain/cluster/model/account-usage.ts';
+import {
+  reservedGauge,
+  shareOf,
+  type AccountUsage,
+  type Gauge,
+  type Quota,
+} from '#domain/cluster/model/account-usage.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import {
   bad,
@@ -33,7 +39,7 @@ interface Store {
   readonly growth: number;
 }
 
-/** An account's file or memory storage is full, will be soon, or nearly is. */
+/** An account's file or memory storage is full, will be soon, nearly is, or is nearly all reserved. */
 export function accountStorage(): FindingRule {
   let history = new Map<string, Growth>();
   return surveyRule(
@@ -53,11 +59,12 @@ export function accountStorage(): FindingRule {
           // A tier's usage is reported only by the account's API, which is read rarely, if at all.
           const used = quota.tier !== null && quota.streams.used !== null ? storedIn(streams) : gauge.used;
           if (used === null) return unknown(id);
-          if (used === 0) return [];
           const [bytes, limit] = [approximate(used), approximate(gauge.limit)];
           const growth = advanceGrowth(earlier.get(id), asOf, bytes, window);
-          history.set(id, growth);
-          const found = judge({ id, used: bytes, limit, streams, growth: growth.rate }, input);
+          if (bytes > 0) history.set(id, growth);
+          const found =
+            (bytes === 0 ? null : judge({ id, used: bytes, limit, streams, growth: growth.rate }, input)) ??
+            judgeReserved(id, reservedGauge(quota, resource), input);
           if (found === null) return [];
           const values = {
             ...{ setting: limitName(setting, quota), used: { bytes }, limit: { bytes: limit } },
@@ -77,7 +84,16 @@ function storedIn(streams: readonly StreamModel[]): number | null {
   return streams.reduce((sum, { state, replicas }) => sum + approximate(state?.bytes ?? 0) * replicas.length, 0);
 }
 
-function judge(store: Store, input: RuleInput): Pick<FindingCandidate, 'code' | 'severity' | 'values'> | null {
+type Verdict = Pick<FindingCandidate, 'code' | 'severity' | 'values'>;
+
+function judgeReserved(id: string, gauge: Gauge, { thresholds, isRaised }: RuleInput): Verdict | null {
+  const share = shareOf(gauge);
+  if (share === null || share < thresholdFor(thresholds, 'storage-reserved') * (isRaised(id) ? 0.9 : 1)) return null;
+  const values = { used: { bytes: approximate(gauge.used ?? 0) }, share: { share } };
+  return { code: 'accountReserved', severity: 'P3', values };
+}
+
+function judge(store: Store, input: RuleInput): Verdict | null {
   const { id, used, limit, streams, growth } = store;
   const { thresholds, model, isRaised } = input;
   const free = limit - used;

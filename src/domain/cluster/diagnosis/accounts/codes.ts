@@ -2,6 +2,7 @@ export const accountCodes = [
   'accountFull',
   'accountFullSoon',
   'accountNearlyFull',
+  'accountReserved',
   'accountConnections',
   'accountLeafNodes',
   'accountStreams',

@@ -128,6 +128,22 @@ const cases: readonly RuleCase[] = [
     repaired: storing(80 * MiB),
     unknown: storing(null),
   },
+  ...(['storage', 'memory'] as const).map((resource): RuleCase => {
+    const reserving = (bytes: number) =>
+      withQuota({
+        [resource]: { used: 0, limit: 100 * MiB },
+        [resource === 'storage' ? 'reservedStorage' : 'reservedMemory']: bytes,
+      });
+    return {
+      code: 'accountReserved',
+      when: resource,
+      severity: 'P3',
+      says: /^Account APP has little storage left to reserve \| Its streams reserve 100\sMiB of the 100\sMiB in max_/,
+      good: reserving(80 * MiB),
+      bad: reserving(100 * MiB),
+      unknown: noSurvey,
+    };
+  }),
   {
     code: 'accountFullSoon',
     severity: 'P3',

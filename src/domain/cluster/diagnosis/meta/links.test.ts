@@ -51,6 +51,15 @@ const withRemote =
     return { ...state(ms, elapsed), sources: { varz: { asOf: at(ms), value } } };
   };
 
+const namingC2 =
+  (state: Polls): Polls =>
+  (ms, elapsed) => {
+    const value = [{ server: both.info('n1', ms), gateways: ['C2'], meta: null } as unknown as VarzReply];
+    return { ...state(ms, elapsed), sources: { varz: { asOf: at(ms), value } } };
+  };
+const onlyC1 = aCluster().withServers('n1', 'n2');
+const alone = new TestTopology().mesh('C1', ['n1', 'n2'], { gateway: 'C1' });
+
 const cases: readonly RuleCase[] = [
   {
     code: 'routeMissing',
@@ -169,6 +178,18 @@ const cases: readonly RuleCase[] = [
     good: calmly(both, joined),
     bad: calmly(both.kill('m1'), apart),
     unknown: disconnected,
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'gatewayMissing',
+    when: 'to a configured cluster that was never reached',
+    severity: 'P2',
+    says: 'No gateway from 2 servers to cluster C2 | Servers without a gateway to it: n1, n2. Servers with one: 0.',
+    good: calmly(onlyC1, alone),
+    bad: namingC2(calmly(onlyC1, alone)),
+    repaired: namingC2(calmly(both, joined)),
+    unknown: disconnected,
+    harmless: { 'one that is reached': namingC2(calmly(both, joined)) },
     clearsWithin: 100_000,
   },
   {

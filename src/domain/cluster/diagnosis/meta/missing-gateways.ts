@@ -21,9 +21,10 @@ interface Member {
 /** Servers have no gateway connection to a cluster. One that nobody reaches is in no report, so it is remembered. */
 export function missingGateways(): FindingRule {
   const members = new Map<ClusterName, Member>();
+  let expected: ReadonlyMap<ClusterName, Member> = members;
   return (input) => {
     const survey = input.links();
-    if (survey === null) return [...members.keys()].flatMap((cluster) => unknown(idOf(cluster)));
+    if (survey === null) return [...expected.keys()].flatMap((cluster) => unknown(idOf(cluster)));
     for (const { kind, fromCluster, toCluster, to, state } of survey.value.links) {
       if (kind !== 'gateway' || toCluster === null || (to === null && state !== 'missing')) continue;
       const from = new Set(members.get(toCluster)?.from).add(fromCluster);
@@ -31,8 +32,24 @@ export function missingGateways(): FindingRule {
     }
     for (const [cluster, { reachedAt }] of members)
       if (survey.asOf - reachedAt > thresholdFor(input.thresholds, 'link-forgotten-after')) members.delete(cluster);
-    return [...members].flatMap(([cluster, member]) => judge(input, survey, cluster, member));
+    expected = withConfigured(members, input, survey.asOf);
+    return [...expected].flatMap(([cluster, member]) => judge(input, survey, cluster, member));
   };
+}
+
+/** Adds the clusters that a configuration names, which may never have been reached. */
+function withConfigured(
+  members: ReadonlyMap<ClusterName, Member>,
+  { varz, facts }: RuleInput,
+  reachedAt: LocalMs,
+): ReadonlyMap<ClusterName, Member> {
+  const all = new Map(members);
+  for (const { server, gateways = [] } of varz?.value ?? []) {
+    if (!facts.links.gateways.has(server.name)) continue;
+    for (const cluster of gateways)
+      all.set(cluster, { reachedAt, from: new Set(all.get(cluster)?.from).add(server.cluster) });
+  }
+  return all;
 }
 
 function idOf(cluster: ClusterName): string {
@@ -49,8 +66,8 @@ function judge(
   const connected = new Set<ServerName>();
   for (const { kind, from: dialler, toCluster, endStatuses } of topology.links)
     if (kind === 'gateway' && toCluster === cluster && endStatuses[0] === 'listed') connected.add(dialler);
-  const expected = topology.servers.filter((one) => from.has(one.cluster) && one.asOf !== null);
-  const lacking = expected.flatMap(({ name }) => (connected.has(name) || !isSettled(input, name) ? [] : [name]));
+  const diallers = topology.servers.filter((one) => from.has(one.cluster) && one.asOf !== null);
+  const lacking = diallers.flatMap(({ name }) => (connected.has(name) || !isSettled(input, name) ? [] : [name]));
   if (lacking[0] === undefined) return connected.size === 0 && input.isRaised(id) ? unknown(id) : [];
   const remote = [...input.model.servers.values()].filter((server) => server.cluster === cluster);
   // A break between two clusters that both respond is found from both sides, and is one incident.

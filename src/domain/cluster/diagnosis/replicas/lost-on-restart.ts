@@ -6,6 +6,7 @@ import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
 import { clusterSubject } from '#domain/cluster/diagnosis/conclave/cluster-subject.ts';
 import type { FindingSubject, FindingValue } from '#domain/cluster/diagnosis/finding.ts';
 import { bad, type FindingRule, type RuleResult } from '#domain/cluster/diagnosis/finding-rule.ts';
+import { unrecoveredId } from './stream-offline.ts';
 
 /** In the evidence. The guide lists all. */
 const maxNamed = 5;
@@ -53,7 +54,10 @@ export const clusterUnrecognised: FindingRule = ({ model, unrecognised }) => {
     severity: 'P1',
     subjects: [clusterSubject(model)],
     // Also before the loss is certain, so that it continues this incident.
-    causedBy: [...new Set(unrecognised.map(({ domain }) => droppedId(domain)))],
+    causedBy: [
+      ...new Set(unrecognised.map(({ domain }) => droppedId(domain))),
+      ...[...model.servers.keys()].map(unrecoveredId),
+    ],
     values: {
       total: unrecognised.length,
       streams: holdings(unrecognised.toSorted((a, b) => messagesIn(b) - messagesIn(a))),

@@ -15,14 +15,14 @@ import { clusterUnrecognised, lostOnRestart } from './lost-on-restart.ts';
 import { reconfigurationStuck, replicaCountShort } from './peer-count.ts';
 import { placementProblems } from './placement.ts';
 import { streamAvailability } from './stream-availability.ts';
-import { streamOffline } from './stream-offline.ts';
+import { streamOffline, streamUnrecovered } from './stream-offline.ts';
 import { temporarySettings } from './temporary-settings.ts';
 
 export function replicaRules(): readonly ScheduledRule[] {
   return [
     ...assetRules(),
     everyPoll(clusterUnrecognised),
-    ...needing('monitoring', [leadersUneven, haAssets].map(slowly)),
+    ...needing('monitoring', [streamUnrecovered, leadersUneven, haAssets].map(slowly)),
   ];
 }
 

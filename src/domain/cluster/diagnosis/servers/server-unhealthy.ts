@@ -4,6 +4,7 @@ import { vanishedId } from '#domain/cluster/losses/loss.ts';
 import type { ClusterModel, ServerModel } from '#domain/cluster/model/cluster-model.ts';
 import { isUnhealthy } from '#domain/cluster/model/health.ts';
 import { isInService, isOutOfService } from '#domain/cluster/model/presence.ts';
+import { isUnrecovered } from '#domain/cluster/model/unrecovered-streams.ts';
 import { bad, unknown, type FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
 import { restartedServers } from '#domain/cluster/diagnosis/restart-grace.ts';
 import { routeBrokenId, serverDownId, serverSubject } from '#domain/cluster/diagnosis/subjects.ts';
@@ -19,7 +20,9 @@ export const serverUnhealthy: FindingRule = (input) => {
     if (!isInService(presence) || health === null) return unknown(id);
     if (health.ok || isDisabled(server, input)) return [];
     if (!isUnhealthy(health) || restarted.has(name)) return unknown(id);
-    const errors = health.errors.filter((error) => !isWriteError(error) && !isExplainedByModel(model, server, error));
+    const errors = health.errors.filter(
+      (error) => !isWriteError(error) && !isUnrecovered(error) && !isExplainedByModel(model, server, error),
+    );
     if (errors[0] === undefined) return [];
     return bad({
       id,

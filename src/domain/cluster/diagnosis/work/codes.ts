@@ -7,6 +7,8 @@ export const workCodes = [
   'interestNoConsumer',
   'messagesUnreachable',
   'messagesDiscarded',
+  'schedulesDiscarded',
+  'schedulesAtRisk',
   'streamConsumerLimit',
   'ephemeralLeak',
   'streamStalled',

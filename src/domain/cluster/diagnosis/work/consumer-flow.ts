@@ -1,5 +1,6 @@
 import { approximate } from '#domain/base/count.ts';
 import { serverMs, type DurationMs, type LocalMs } from '#domain/base/time.ts';
+import { repeatsAcross } from '#domain/cluster/balance/repeats.ts';
 import { toLocalTime } from '#domain/cluster/facts/stamp.ts';
 import type { ConsumerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isLeftOver, isLongLived, isOfCopy, isMqttSession, longestWait } from '#domain/cluster/model/consumer-plan.ts';
@@ -9,7 +10,7 @@ import type { FindingValue, Severity } from '#domain/cluster/diagnosis/finding.t
 import type { FindingRule } from '#domain/cluster/diagnosis/finding-rule.ts';
 import { advanceGrowth, type Growth } from '#domain/cluster/diagnosis/growth.ts';
 import type { Case, Verdict } from './case.ts';
-import { advanceProgress, type Progress } from './progress.ts';
+import { advanceProgress, stillSince, type Progress } from './progress.ts';
 import { eachConsumer, groupId } from './row-rule.ts';
 
 interface Flow {
@@ -37,9 +38,9 @@ export function consumerFlow(): FindingRule {
   return eachConsumer<Flow>('consumerStalled', (one) => {
     const { row, stamp, earlier } = one;
     const pending = approximate(row.pending ?? 0);
-    if (pending === 0 && row.ackPending === 0) return null;
+    if (pending === 0 && row.ackPending === 0) return repeating(one);
     if (row.config === null || isMqttSession(row.config) || isLeftOver(row, stamp.time)) return null;
-    const progress = advanceProgress(earlier?.progress, row, stamp.at);
+    const progress = advanceProgress(beforeRestart(one) ?? earlier?.progress, row, stamp.at);
     const backlog =
       row.paused || pending < one.threshold('backlog-growth-warn') / 10
         ? undefined
@@ -53,11 +54,22 @@ export function consumerFlow(): FindingRule {
       notServed(one, progress) ??
       floorStuck(one, progress) ??
       fallingBehind(one, progress, backlog) ??
+      repeating(one) ??
       redelivering(one) ??
       failingNearLimit(one) ??
       atMaxWaiting(one)
     );
   });
+}
+
+/** A consumer that stood still when the service stopped need not do so for as long again. */
+function beforeRestart({ sources: { earlierSpell }, row, stamp, raised }: FlowCase): Progress | undefined {
+  if (earlierSpell === undefined || raised !== null) return undefined;
+  for (const code of standstills) {
+    const spell = code === 'consumerBehind' ? undefined : earlierSpell(code, row.key);
+    if (spell) return { ...stillSince(spell.from, row, stamp), repeats: spell.severity === 'P2' ? Infinity : 1 };
+  }
+  return undefined;
 }
 
 /** Spread last where thousands may have it: V8 gives an object that begins with a spread a hidden class of its own. */
@@ -148,11 +160,14 @@ function notPulled(one: FlowCase, { activeAt }: Progress): Verdict | null {
   return withoutDelivery(one, 'consumerNoPulls', activeAt);
 }
 
-/** A client is there and gets nothing. Replaying at the original pace, and pulls for overflow only, are meant to wait. */
+/** A client is there and gets nothing. Replaying at the original pace is meant to wait. */
 function notServed(one: FlowCase, { servedAt }: Progress): Verdict | null {
   const { replay_policy: replay, priority_policy: priority } = one.row.config?.other ?? {};
-  if (servedAt === null || replay === 'original' || priority === 'overflow') return null;
-  return withoutDelivery(one, 'consumerNotDelivering', servedAt);
+  if (servedAt === null || replay === 'original') return null;
+  const verdict = withoutDelivery(one, 'consumerNotDelivering', servedAt);
+  // Such a pull waits until the backlog reaches its own threshold, which no server reports.
+  // https://github.com/nats-io/nats-server/blob/v2.15.4/server/consumer.go#L4596
+  return verdict && priority === 'overflow' ? { ...verdict, values: { ...verdict.values, isOverflow: 1 } } : verdict;
 }
 
 function withoutDelivery(one: FlowCase, code: FindingCode, since: LocalMs): Verdict | null {
@@ -184,6 +199,17 @@ function fallingBehind(one: FlowCase, { activeAt }: Progress, backlog: Growth | 
   if (value - from < one.threshold('backlog-growth-warn')) return null;
   const growth = { growth: value - from, during: { duration: at - since }, perMinute: Math.ceil(rate * 60_000) };
   return { code: 'consumerBehind', severity: 'P3', values: { ...figuresOf(one), ...growth }, since };
+}
+
+/** Each message is acknowledged in the end, so the server's count of redelivered ones stays low. */
+function repeating(one: FlowCase): Verdict | null {
+  const repeats = one.sources.balances.consumerLedgers.get(one.row.key)?.repeats;
+  if (repeats == null || one.stamp.at - repeats.lastAt > repeatsAcross) return null;
+  const { since, lastAt, deliveries, messages } = repeats;
+  const hasLasted = one.raised === 'consumerRedelivering' || lastAt - since >= one.threshold('sustained-for');
+  if (!hasLasted || deliveries - messages < one.threshold('redelivered-warn')) return null;
+  const counted = { deliveries, messages, since: { time: since }, ackWait: { duration: longestWait(one.row) } };
+  return { code: 'consumerRedelivering', severity: 'P3', values: { ...figuresOf(one), ...counted }, since };
 }
 
 /** Of the outstanding acks. */

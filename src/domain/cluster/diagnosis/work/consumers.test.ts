@@ -67,6 +67,8 @@ function failed(event: FailureAdvisory['event'], ...states: readonly FailureAdvi
 const limited = { maxDeliver: 3, other: monitored({ 'failed-within': '3m' }) };
 const pinned = { other: { ...monitored({ pinned: 'true' }), priority_groups: ['jobs'] } };
 
+const overflow = { other: { priority_policy: 'overflow' } };
+
 const cases: readonly RuleCase[] = [
   {
     code: 'consumerStalled',
@@ -132,6 +134,16 @@ const cases: readonly RuleCase[] = [
     bad: consumer({ ...left, pushBound: true }, push),
     unknown,
     harmless: { 'a replay at the original pace': consumer({ pending: 40 }, { other: { replay_policy: 'original' } }) },
+  },
+  {
+    code: 'consumerNotDelivering',
+    when: 'to a pull for overflow only',
+    severity: 'P3',
+    says: /although a client is there\. Unprocessed: 40\./,
+    good,
+    bad: consumer({ pending: 40, waiting: 1 }, overflow),
+    unknown,
+    harmless: { 'main workers that get jobs': consumer((ms) => ({ ...busy(ms), pending: 40 }), overflow) },
   },
   {
     code: 'consumerPaused',

@@ -1,7 +1,8 @@
 import type { Count } from '#domain/base/count.ts';
-import type { LocalMs } from '#domain/base/time.ts';
+import { localMs, type LocalMs } from '#domain/base/time.ts';
 import type { ConsumerPosition } from '#domain/replies/jsz.ts';
 import { excess } from '#domain/cluster/balance/bounds.ts';
+import { toLocalTime, type Stamp } from '#domain/cluster/facts/stamp.ts';
 import type { ConsumerModel } from '#domain/cluster/model/cluster-model.ts';
 import { hasClient } from '#domain/cluster/model/consumer-plan.ts';
 
@@ -59,6 +60,15 @@ export function advanceProgress(earlier: Progress | undefined, consumer: Consume
     repeats: hasAcked || ackPending === 0 ? 0 : known.repeats + repeats,
     ackPending,
   };
+}
+
+/** Of a consumer that has been standing still, as far as the server's own times do not show that it has moved since. */
+export function stillSince(since: LocalMs, consumer: ConsumerModel, stamp: Stamp): Progress {
+  const { delivered, ackFloor, ackPending } = consumer;
+  const latest = (...positions: readonly ConsumerPosition[]) =>
+    localMs(Math.max(since, ...positions.map(({ lastActive: at }) => (at === null ? 0 : toLocalTime(at, stamp)))));
+  const [ackedAt, activeAt] = [latest(ackFloor), latest(ackFloor, delivered)];
+  return { delivered, ackFloor, ackedAt, floorAt: ackedAt, activeAt, servedAt: activeAt, repeats: 0, ackPending };
 }
 
 function isLater({ lastActive }: ConsumerPosition, known: ConsumerPosition): boolean {

@@ -148,7 +148,9 @@ function isJudgeable(
 
 function suspectOf(one: Case<Row, unknown>, verdict: Verdict, before: Suspect | undefined): Suspect {
   const { model, row, stream, stamp, raised } = one;
-  const since = before && (raised !== null || before.verdict.code === verdict.code) ? before.since : stamp.at;
+  const earlier = raised === null ? one.sources.earlierSpell?.(verdict.code, row.key) : undefined;
+  const isSame = before && (raised !== null || before.verdict.code === verdict.code);
+  const since = earlier?.from ?? (isSame ? before.since : stamp.at);
   return {
     verdict,
     key: row.key,
@@ -156,7 +158,7 @@ function suspectOf(one: Case<Row, unknown>, verdict: Verdict, before: Suspect | 
     subject: before?.subject ?? subjectOf(model, row),
     group: groupId(verdict.code, stream),
     since,
-    isRaised: raised !== null || stamp.at - since >= (verdict.holdFor ?? 0),
+    isRaised: raised !== null || earlier !== undefined || stamp.at - since >= (verdict.holdFor ?? 0),
     isKnown: true,
   };
 }

@@ -178,6 +178,84 @@ describe('subjects without a consumer', () => {
   });
 });
 
+describe('schedules', () => {
+  const other = { allow_msg_schedules: true, allow_rollup_hdrs: true };
+  /** The consumer reads the target `q.a`. Each second a schedule arrives on `q.b`, and one that is still stored fires. */
+  function scheduling(retention: 'interest' | 'workqueue' | 'limits', consumer: object = onlyA) {
+    const stream = new SimulatedStream({ retention, other }, consumer);
+    stream.hasClient = true;
+    return stream.running((one, second) => {
+      one.publish(1, 'q.b').remove(({ subject, at }) => subject === 'q.b' && second * 1000 - at >= 10_000);
+      if (retention !== 'interest' && second > 10) one.publish();
+      one.ack(one.fetch());
+    });
+  }
+
+  it('that an interest stream drops at once are a problem', async () => {
+    const watch = new Watch(workRules);
+    expect(raisedBy(scheduling('interest'), 2 * minute, watch)).toEqual(['P2 schedulesDiscarded']);
+    expect(await textOf(watch, 'schedulesDiscarded')).toMatch(/drops its schedules before they fire .* filters: q\.a$/);
+  });
+
+  it.each(['workqueue', 'limits'] as const)('that fire raise nothing: %s', (retention) => {
+    const watch = new Watch(workRules);
+    expect(raisedBy(scheduling(retention), 8 * minute, watch)).toEqual([]);
+    expect(watch.find('schedulesAtRisk')).toBeUndefined();
+  });
+
+  it.each(['workqueue', 'interest'] as const)('that a worker would acknowledge get advice: %s', async (retention) => {
+    const watch = new Watch(workRules);
+    expect(raisedBy(scheduling(retention, {}), 2 * minute, watch)).toEqual([]);
+    expect(await textOf(watch, 'schedulesAtRisk')).toMatch(/cannot keep a schedule until it fires/);
+  });
+
+  it('that an unread consumer holds raise nothing', () => {
+    const holder = worker(
+      { waiting: 0, delivered: position(0), ackFloor: position(0) },
+      { filterSubjects: ['q.b'] },
+      'hold',
+    );
+    const state = work((ms) => ({
+      S: {
+        config: { retention: 'interest', other },
+        state: { messages: 0, firstSeq: ms + 1, lastSeq: ms },
+        consumers: [worker({}, onlyA), holder],
+      },
+    }));
+    const watch = new Watch(workRules);
+    expect(raisedBy(state, 2 * minute, watch)).toEqual([]);
+    expect(watch.find('schedulesAtRisk')).toBeUndefined();
+  });
+});
+
+describe('jobs that are all acknowledged in the end', () => {
+  const delivered = (times: (second: number) => number) =>
+    new SimulatedStream(queue, { ackWait: 20 }).running((one, second) => {
+      one.publish();
+      for (let time = 1; time < times(second); time += 1) one.nak(one.fetch());
+      one.ack(one.fetch());
+    });
+
+  it.each([2, 5])('are repeated work if each is delivered %i times', async (times) => {
+    const watch = new Watch(workRules);
+    expect(
+      raisedBy(
+        delivered(() => times),
+        3 * minute,
+        watch,
+      ),
+    ).toEqual(['P3 consumerRedelivering']);
+    const { deliveries, messages } = watch.find('consumerRedelivering')!.values;
+    expect(deliveries).toBe(times * Number(messages));
+    expect(await textOf(watch, 'consumerRedelivering')).toMatch(/Its ack_wait is 20\sms\.$/);
+  });
+
+  it.each([
+    ['every other one is tried again', (second: number) => 1 + (second % 2)],
+    ['they fail for a minute', (second: number) => (second < 60 ? 5 : 1)],
+  ])('raise nothing if %s', (_, times) => expect(raisedBy(delivered(times), 6 * minute)).toEqual([]));
+});
+
 describe('a limit that removes messages unread', () => {
   const slowly = (one: SimulatedStream, second: number) => one.ack(one.publish(2).fetch(second % 5 === 0 ? 1 : 0));
 
