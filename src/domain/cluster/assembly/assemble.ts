@@ -16,14 +16,7 @@ import { peersOfHiddenGroups } from './hidden-peers.ts';
 import { listedBlock, listingOf } from './listed/block.ts';
 import { withListedServers } from './listed/servers.ts';
 import { loadProgressOf } from './load-progress.ts';
-import {
-  assembleMeta,
-  hasUnnamedPeer,
-  latestLeaderRecord,
-  metaPeerNames,
-  metaRecords,
-  type MetaRecord,
-} from './meta.ts';
+import { assembleMeta, hasUnnamedPeer, latestPeerList, metaPeerNames, metaRecords, type MetaRecord } from './meta.ts';
 import { seenByMetaLeaders, seenOverRoutes } from './partitioned.ts';
 import { peerNamesOf, type PeerNames } from './peer-names.ts';
 import { assembleRounds } from './rounds.ts';
@@ -141,7 +134,7 @@ type Views = ReadonlyMap<DomainName, MembershipView>;
 function membershipViews(records: ReadonlyMap<DomainName, readonly MetaRecord[]>, peerNames: PeerNames): Views {
   return new Map(
     [...records].map(([domain, own]) => {
-      const leader = latestLeaderRecord(own);
+      const leader = latestPeerList(own);
       return [domain, { names: metaPeerNames(own, peerNames), at: leader?.at ?? null }];
     }),
   );

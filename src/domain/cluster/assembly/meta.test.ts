@@ -265,3 +265,22 @@ describe('an unchanged meta group', () => {
     expect(metaOf(replay.model)).toBe(before);
   });
 });
+
+describe.each(['2.10.29', '2.15.4'])('a server that was removed from a group on %s', (version) => {
+  const all = ['n1', 'n2', 'n3', 'n4', 'n5'].reduce((built, name) => built.withServer(name, { version }), aCluster());
+  const removed = all.kill('n3').withMembers(['n1', 'n2', 'n4', 'n5']).withMetaLeader('n1');
+
+  it.each(['n1', 'n3', 'n5'])('stays removed when the quorum is lost, if %s led before', (first) => {
+    const replay = new Replay();
+    replay.then(100, all.withMetaLeader(first).poll(0));
+    replay.then(2100, all.withMetaLeader('n1').kill('n3', 'n5').poll(2000));
+    replay.then(4100, removed.kill('n5').poll(4000));
+    const outage = removed.kill('n4', 'n5').withMetaLeader(null);
+    for (let ms = 6000; ms < 40_000; ms += 2000) replay.then(ms + 100, outage.poll(ms));
+    const { leadership, quorum, peers } = metaOf(replay.model);
+    expect([leadership.kind, quorum]).toEqual(['noQuorum', { have: 2, need: 3, of: 4 }]);
+    expect(peers.map(({ server }) => server)).toEqual(['n1', 'n2', 'n4', 'n5']);
+    expect([...replay.model.servers.keys()]).toEqual(['n1', 'n2', 'n4', 'n5']);
+    expect(JSON.stringify(replay.findings.filter(({ phase }) => phase === 'open'))).not.toContain('n3');
+  });
+});

@@ -38,14 +38,24 @@ export function metaRecords(context: AssemblyContext): ReadonlyMap<DomainName, r
   return byDomain;
 }
 
-/** The latest known leader's record, even if it no longer responds: the best available peer list. */
-export function latestLeaderRecord(records: readonly MetaRecord[]): MetaRecord | null {
+/** The latest known leader's record, even if it no longer responds. */
+function latestLeaderRecord(records: readonly MetaRecord[]): MetaRecord | null {
   return strongestClaim(records.filter(claimsItself));
+}
+
+/** The last report of any leader, even one that has stepped down since: the best available peer list. */
+export function latestPeerList(records: readonly MetaRecord[]): MetaRecord | null {
+  const led = records.flatMap((record) => {
+    const { stamp, value: meta } = record.snapshot.facts?.ledMeta ?? {};
+    if (claimsItself(record)) return record;
+    return stamp && meta ? { ...record, at: stamp.at, meta } : [];
+  });
+  return strongestClaim(led);
 }
 
 /** The peer names that any server has reported. */
 export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNames): ReadonlySet<ServerName> {
-  const leader = latestLeaderRecord(records);
+  const leader = latestPeerList(records);
   const names = new Set<ServerName>();
   for (const { server, meta } of authoritativeRecords(records)) {
     names.add(server);
@@ -55,7 +65,8 @@ export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNam
       if (name !== null) names.add(name);
     }
   }
-  if (!leader || !leader.snapshot.responding) for (const { server } of records.filter(isResponding)) names.add(server);
+  const responding = records.filter(isResponding);
+  if (!responding.some(claimsItself)) for (const { server } of responding) names.add(server);
   return names;
 }
 
@@ -63,7 +74,7 @@ export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNam
 export function hasUnnamedPeer(records: readonly MetaRecord[], peerNames: PeerNames): boolean {
   // Without a leader, a server may tell the size of the group and list no peers.
   const named = metaPeerNames(records, peerNames).size;
-  if (latestLeaderRecord(records) === null && records.some(({ meta }) => meta.size > named)) return true;
+  if (latestPeerList(records) === null && records.some(({ meta }) => meta.size > named)) return true;
   return authoritativeRecords(records).some(({ meta }) =>
     meta.replicas?.some((row) => nameOf(row, peerNames) === null),
   );
@@ -71,7 +82,7 @@ export function hasUnnamedPeer(records: readonly MetaRecord[], peerNames: PeerNa
 
 /** The records whose peer lists count: the latest leader's, or all of them if there is none. */
 function authoritativeRecords(records: readonly MetaRecord[]): readonly MetaRecord[] {
-  const leader = latestLeaderRecord(records);
+  const leader = latestPeerList(records);
   return leader ? [leader] : records.filter(({ meta }) => meta.replicas !== null || meta.leader !== null);
 }
 

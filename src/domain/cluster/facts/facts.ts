@@ -93,6 +93,8 @@ export interface ServerFacts {
   readonly meta: { readonly stamp: Stamp; readonly value: MetaFacts | null } | null;
   /** The same from JSZ only, which has more fields than STATSZ. */
   readonly jszMeta: { readonly stamp: Stamp; readonly value: MetaFacts | null } | null;
+  /** Its last view as the meta leader. Only a leader knows the peers, and it forgets them when it steps down. */
+  readonly ledMeta: ServerFacts['meta'];
   /** The server's JetStream accounts with their names, whether or not their streams were polled. */
   readonly listed: { readonly stamp: Stamp; readonly accounts: ReadonlyMap<AccountId, string> } | null;
   /** The latest two full placement replies, newest first. An account that they omit has no replica here. */
@@ -169,6 +171,7 @@ export function emptyServer(name: ServerName): ServerFacts {
     health: null,
     meta: null,
     jszMeta: null,
+    ledMeta: null,
     listed: null,
     full: [],
     accounts: new Map(),

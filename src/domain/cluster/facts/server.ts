@@ -14,7 +14,12 @@ export function foldStatsz(server: ServerFacts, reply: StatszReply, at: LocalMs)
   const stamp = stampOf(reply.server, at);
   const meta = reply.meta !== null && isNewer(stamp, server.meta?.stamp) ? { stamp, value: reply.meta } : server.meta;
   const statsz = newestTwo(server.statsz, { stamp, started: reply.load.started, load: reply.load });
-  return { ...markSeen(server, reply.server, at), statsz, meta };
+  return {
+    ...markSeen(server, reply.server, at),
+    statsz,
+    meta,
+    ledMeta: lastLed(server, { stamp, value: reply.meta }),
+  };
 }
 
 /** Folds in a JSZ reply. `full`: the request covered every account with its streams. */
@@ -33,7 +38,12 @@ export function foldJsz(
     ...(isNewer(stamp, server.totals?.stamp) && totals),
     meta: isNewer(stamp, server.meta?.stamp) ? meta : server.meta,
     jszMeta: isNewer(stamp, server.jszMeta?.stamp) ? meta : server.jszMeta,
+    ledMeta: lastLed(server, meta),
   };
+}
+
+function lastLed({ name, ledMeta }: ServerFacts, report: NonNullable<ServerFacts['meta']>): ServerFacts['meta'] {
+  return report.value?.leader === name && isNewer(report.stamp, ledMeta?.stamp) ? report : ledMeta;
 }
 
 /** Folds in the accounts of a reply that covers all of them. `full`: with their streams. */

@@ -69,6 +69,7 @@ function tenantServer(server: ServerFacts, account: AccountId): ServerFacts {
     health: null,
     meta: tenantMeta(server.meta),
     jszMeta: tenantMeta(server.jszMeta),
+    ledMeta: tenantMeta(server.ledMeta),
     listed: listed && { stamp: listed.stamp, accounts: only(listed.accounts, account) },
     full: server.full.map(({ stamp }) => ({ stamp })),
     accounts: only(server.accounts, account),
