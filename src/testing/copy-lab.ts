@@ -1,6 +1,6 @@
 import type { ReportedStreamConfig, SourceFacts } from '#domain/replies/jsz.ts';
 import { Watch } from './rule-table.ts';
-import { link, work } from './work-states.ts';
+import { link, twoStreams, work } from './work-states.ts';
 
 interface CopyLabOptions {
   /** `source`: as from 2.15 on, with its position. `older source`: without. */
@@ -15,8 +15,8 @@ interface CopyLabOptions {
 interface Traffic {
   readonly messages?: number;
   readonly direct?: number;
-  /** `stuck`: heartbeats arrive, and messages do not. */
-  readonly connection?: 'up' | 'cut' | 'stuck';
+  /** `stuck`: heartbeats arrive, and messages do not. `away`: cut, and Conclave cannot see the upstream either. */
+  readonly connection?: 'up' | 'cut' | 'away' | 'stuck';
 }
 
 /** Simulates the stream `S`, which copies `UP`, and lets the rules watch both. */
@@ -50,14 +50,17 @@ export class CopyLab {
   /** Publishes `messages` evenly over this time. `direct` more reach `S` on its own subjects. */
   run(seconds: number, { messages = 0, direct = 0, connection = 'up' }: Traffic = {}): this {
     const [last, own, silent] = [this.#last, this.#direct, this.#silentFor];
-    const state = work((_, elapsed) => {
-      const share = Math.min(1, (elapsed + 2000) / (seconds * 1000));
-      this.#last = last + Math.round(messages * share);
-      this.#direct = own + Math.round(direct * share);
-      this.#silentFor = connection === 'cut' ? silent + elapsed + 2000 : 0;
-      if (connection === 'up') this.#copy();
-      return { S: this.#stream(), UP: this.#upstream() };
-    });
+    const state = work(
+      (_, elapsed) => {
+        const share = Math.min(1, (elapsed + 2000) / (seconds * 1000));
+        this.#last = last + Math.round(messages * share);
+        this.#direct = own + Math.round(direct * share);
+        this.#silentFor = connection === 'cut' || connection === 'away' ? silent + elapsed + 2000 : 0;
+        if (connection === 'up') this.#copy();
+        return { S: this.#stream(), UP: this.#upstream() };
+      },
+      connection === 'away' ? twoStreams.kill('n2') : twoStreams,
+    );
     this.watch.keep(state, seconds * 1000);
     return this;
   }

@@ -13,6 +13,8 @@ export function boundsText(t: Translate, { least, most }: Bounds): string {
 
 /** Worst first. */
 const troubles = ['removedUnread', 'notCopied', 'skipped', 'discarded', 'unreachable', 'failed', 'unheld'] as const;
+/** The messages of the others are still stored. */
+const lossKinds = troubles.filter((kind) => kind !== 'unreachable' && kind !== 'unheld');
 export type BalanceTrouble = (typeof troubles)[number];
 
 /** The answer in one sentence. Whether somebody must act is for the findings to say. */
@@ -40,7 +42,8 @@ export function balanceHeadline(
   if (counts.notCopied?.most === Infinity || counts.skipped?.most === Infinity)
     return { tone: 'unknown', text: t('balance:uncounted') };
   if (balance.kind === 'stream' && balance.isPartial) return { tone: 'unknown', text: t('balance:partial') };
-  return balance.asOf === balance.since
-    ? { tone: 'unknown', text: t('balance:starting') }
+  if (balance.asOf === balance.since) return { tone: 'unknown', text: t('balance:starting') };
+  return lossKinds.some((kind) => (counts[kind]?.most ?? 0) > 0)
+    ? { tone: 'unknown', text: t('balance:cannotTell') }
     : { tone: 'ok', text: t('balance:noLoss') };
 }

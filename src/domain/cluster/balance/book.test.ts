@@ -197,3 +197,18 @@ it('allows for messages that a rollup made a consumer skip without removing any'
   ] as const;
   expect(filteredAfter({ other: { allow_rollup_hdrs: true } }, reports).accepted.most).toBe(4);
 });
+
+it('does not count as acknowledged what expired at an earlier poll and stayed outstanding', () => {
+  const held = { delivered: after(5, 5), ackFloor: after(0, 0), ackPending: 5 };
+  const expired = { firstSeq: 6, lastSeq: 5, messages: 0 };
+  const balance = filteredAfter({ maxAge: 1000 }, [
+    [{ firstSeq: 1, lastSeq: 5, messages: 5 }, held],
+    [expired, held],
+    [expired, held],
+    [expired, { ...held, ackFloor: after(5, 5), ackPending: 0 }],
+  ]);
+  expect([balance.acknowledged, balance.failed]).toEqual([
+    { least: 0, most: 5 },
+    { least: 0, most: 5 },
+  ]);
+});

@@ -122,7 +122,7 @@ export class ConsumerLedger {
     this.#removedUnread = plus(this.#removedUnread, removedUnread);
     this.#failed = plus(
       this.#failed,
-      between(Math.max(expired, givenUp, overtaken), mostFailed(before, now, delivered)),
+      between(Math.max(expired, givenUp, overtaken), mostFailed(before, now, delivered, this.removal !== null)),
     );
     this.#proof = proof;
     this.standing = excess(Math.min(before.pending, now.pending), 3 * deliveriesBetween(before, now));

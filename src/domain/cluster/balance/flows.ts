@@ -4,7 +4,7 @@ import type { ReportedConsumerConfig } from '#domain/replies/jsz.ts';
 import { floorOf } from '#domain/cluster/model/consumer-floor.ts';
 import { between, exactly, excess, type Bounds } from './bounds.ts';
 import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading.ts';
-import { acceptedBetween, mostRemovedAfter } from './removal.ts';
+import { acceptedBetween, goneAfter, mostRemovedAfter } from './removal.ts';
 import { mostGaps } from './unread.ts';
 
 /* How many of a consumer's messages moved between two readings. */
@@ -56,12 +56,21 @@ export function mostTakenAfter(before: ConsumerReading, now: ConsumerReading, po
   );
 }
 
-/** The most that can have stopped being outstanding without an ack. */
-export function mostFailed(before: ConsumerReading, now: ConsumerReading, delivered: Bounds): number {
+/** The most that can have stopped being outstanding without an ack. `hadRemoval`: a setting has removed messages before. */
+export function mostFailed(
+  before: ConsumerReading,
+  now: ConsumerReading,
+  delivered: Bounds,
+  hadRemoval: boolean,
+): number {
   const { config } = now;
   if (config.ackPolicy === 'none') return 0;
   const finished = excess(before.outstanding + delivered.most, now.outstanding);
-  const removed = mostTakenAfter(before, now, floorOf(before.row) ?? 0);
+  const floor = floorOf(before.row) ?? 0;
+  // A message may go on counting as outstanding after its removal, until its `ack_wait` is over.
+  const mayLinger = hadRemoval || now.stream.config.retention === 'limits';
+  const lingering = mayLinger ? Math.min(before.outstanding, goneAfter(floor, before.stream.state)) : 0;
+  const removed = mostTakenAfter(before, now, floor) + lingering;
   // The server acknowledges a removed message itself, and most versions let that count for all earlier ones.
   if (removed > 0 && config.ackPolicy === 'all') return finished;
   if (!hasMaxDeliver(config)) return Math.min(finished, removed);

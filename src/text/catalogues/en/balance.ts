@@ -6,6 +6,7 @@ export default {
   lost_one: 'The stream has lost at least {{count}} stored message. Its incident says how.',
   lost_other: 'The stream has lost at least {{count}} stored messages. Its incident says how.',
   noLoss: 'No lost message was found.',
+  cannotTell: 'The servers’ figures cannot tell whether a message was lost.',
   partial: 'Conclave cannot see every reader of this stream, so a loss may not show.',
   uncounted: 'Messages that a mirror or source skips cannot be counted here, so a loss would not show.',
   copyStopped: 'A mirror or source is not copying, so messages may be lost.',

@@ -4,6 +4,7 @@ export default {
   starting: '从下一次轮询开始计数。',
   lost_other: '该流至少丢失了 {{count}} 条已存储的消息。详情见其故障。',
   noLoss: '未发现丢失的消息。',
+  cannotTell: '根据服务器的数据，无法判断是否有消息丢失。',
   partial: 'Conclave 无法看到此流的全部读取方，因此丢失可能看不出来。',
   uncounted: '此处无法统计镜像或源跳过的消息，因此即使有丢失也看不出来。',
   copyStopped: '有镜像或源未在复制，消息可能丢失。',

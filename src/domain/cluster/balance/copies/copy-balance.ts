@@ -39,7 +39,7 @@ export interface CopyBalance {
   readonly twice: Bounds;
   /** Now: in the upstream, and not copied yet. */
   readonly waiting: Bounds;
-  /** Messages per second that the upstream took in when it was last seen. */
+  /** Messages per second that the upstream takes in. `null` while it is out of view. */
   readonly rate: number | null;
   /** Set while nothing is being copied. */
   readonly forecast: CopyForecast | null;
@@ -83,7 +83,7 @@ export const uncounted: Bounds = { least: 0, most: Infinity };
 
 /** While Conclave itself is out of touch with the cluster, nothing suggests that the link has stopped. */
 export function toStaleCopy(copy: CopyBalance): CopyBalance {
-  return { ...copy, state: 'unknown', outOfView: null, waiting: uncounted, forecast: null };
+  return { ...copy, state: 'unknown', outOfView: null, waiting: uncounted, rate: null, forecast: null };
 }
 
 /** Whether the link is known, or must be assumed, to copy nothing. */

@@ -1,5 +1,5 @@
 import { approximate } from '#domain/base/count.ts';
-import type { DurationMs, LocalMs, ServerMs } from '#domain/base/time.ts';
+import { localMs, type DurationMs, type LocalMs, type ServerMs } from '#domain/base/time.ts';
 import { clearlyLater } from '#domain/cluster/facts/stamp.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { labelOf, type UpstreamLink } from '#domain/cluster/model/upstreams.ts';
@@ -235,7 +235,9 @@ export class CopyLedger {
   #settle(ledgers: readonly LinkLedger[], terms: Parameters<typeof settle>[1], before: StreamReading): void {
     const { proven, possible } = settle(ledgers, terms);
     const extend = (known: SkipSpell | null, skip: Skip | null) => {
-      const spell = skip && extendSpell(known, { ...skip, since: before.stamp.at, lastAt: this.latest.stamp.at });
+      // A loss during an outage is only counted after it.
+      const since = localMs(Math.min(before.stamp.at, ...(skip?.links.map(({ intactAt }) => intactAt) ?? [])));
+      const spell = skip && extendSpell(known, { ...skip, since, lastAt: this.latest.stamp.at });
       if (skip === null || spell === null) return known;
       const links = new Set([...(spell.count > skip.count ? (known?.links ?? []) : []), ...skip.links]);
       return { ...spell, links: [...links] };

@@ -58,6 +58,8 @@ export class LinkLedger {
   wasUnprotected = false;
   /** When the position last moved, or had nowhere to move. */
   movedAt: LocalMs;
+  /** When its upstream was last seen to have everything that was still due. A later loss began no earlier. */
+  intactAt: LocalMs;
   readonly since: LocalMs;
   readonly #start: { readonly position: Bounds; readonly upstream: StreamReading; readonly isReported: boolean };
   /** A position in the earlier upstream, which the server reports until the link has read from this one. */
@@ -86,7 +88,7 @@ export class LinkLedger {
     this.takesAll = isComparable(latest, after);
     this.settled = this.position.least;
     this.#storedUpTo = this.position.most;
-    this.since = this.movedAt = latest.stream.stamp.at;
+    this.since = this.movedAt = this.intactAt = latest.stream.stamp.at;
     this.#start = { position: this.position, upstream: after, isReported: reported !== null };
     this.#settledAt = after;
     if (isSuccessor) this.cutAt(after.stamp.at);
@@ -121,6 +123,7 @@ export class LinkLedger {
     this.wasUnprotected ||= this.wasCut && before?.config.retention !== 'limits' && before?.state.consumers === 0;
     this.position = between(least, Math.max(least, most));
     this.settled = Math.min(this.settled, least);
+    if (before && goneUpTo(before) <= this.settled && this.carried === 0) this.intactAt = before.stamp.at;
     if (stream.state.lastSeq !== this.latest.stream.state.lastSeq) this.#storedUpTo = this.position.most;
     this.isReported = reported !== null;
     this.takesAll = isComparable(now, this.upstream.latest);

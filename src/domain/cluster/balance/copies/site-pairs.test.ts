@@ -54,3 +54,9 @@ it('the backlog of a site is no more certain than its least certain flow', () =>
   expect(waiting(cut(null), behind)).toEqual({ count: 45, kind: 'estimate' });
   expect(waiting({}, unseen)).toBeNull();
 });
+
+it('a link that copies nothing adds nothing to the rate between its sites', () => {
+  const silent = copy('edge', { state: 'silent', rate: 8.9 });
+  expect(sitePairsOf([silent])[0]?.rate).toBeNull();
+  expect(sitePairsOf([silent, copy('edge')])[0]?.rate).toBe(2);
+});

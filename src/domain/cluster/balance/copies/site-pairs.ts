@@ -1,5 +1,5 @@
 import { none, plus, type Bounds } from '#domain/cluster/balance/bounds.ts';
-import type { CopyBalance } from './copy-balance.ts';
+import { isStopped, type CopyBalance } from './copy-balance.ts';
 
 /** All mirrors and sources that copy from one site to another, or within one. */
 export interface SitePair {
@@ -8,7 +8,7 @@ export interface SitePair {
   readonly to: string;
   readonly count: number;
   readonly worst: CopyBalance;
-  /** Messages per second that the upstreams take in, as far as that is known. */
+  /** Messages per second that the upstreams of the working links take in, as far as that is known. */
   readonly rate: number | null;
   readonly waiting: Backlog;
   readonly skipped: Bounds;
@@ -64,7 +64,7 @@ export function sitePairsOf(copies: readonly CopyBalance[]): readonly SitePair[]
       to: copy.to,
       count: (known?.count ?? 0) + 1,
       worst: known?.worst ?? copy,
-      rate: copy.rate === null ? (known?.rate ?? null) : (known?.rate ?? 0) + copy.rate,
+      rate: copy.rate === null || isStopped(copy.state) ? (known?.rate ?? null) : (known?.rate ?? 0) + copy.rate,
       waiting: known ? addBacklogs(known.waiting, backlogOf(copy)) : backlogOf(copy),
       skipped: plus(known?.skipped ?? none, copy.skipped),
     });

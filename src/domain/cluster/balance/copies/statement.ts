@@ -42,7 +42,7 @@ export function statementOf(stream: StreamModel, book: CopyLedger, watched: Watc
       ledger && state !== 'unknown'
         ? between(Math.min(Math.max(ledger.waiting.least, missing), ledger.waiting.most), ledger.waiting.most)
         : uncounted,
-    rate: upstream?.rate ?? null,
+    rate: upstream?.isInView ? upstream.rate : null,
     forecast:
       ledger === undefined || isReceiving
         ? null

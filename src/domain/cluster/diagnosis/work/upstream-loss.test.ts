@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { at } from '#testing/builders.ts';
 import { CopyLab } from '#testing/copy-lab.ts';
 import { exactly, none } from '#domain/cluster/balance/bounds.ts';
 import { uncounted } from '#domain/cluster/balance/copies/copy-balance.ts';
@@ -23,6 +24,18 @@ describe.each(['mirror', 'source', 'older source'] as const)('a %s', (kind) => {
       severity: 'P1',
       values: { messages: 400, limit: 'max_msgs', upstreams: ['UP'] },
     });
+  });
+
+  it('dates a loss from when its upstream went out of view, and shows no rate meanwhile', () => {
+    const lab = new CopyLab({ kind, upstream: small }).run(10, { messages: 50 }).run(20);
+    const cutAt = at(lab.watch.ms);
+    lab.run(120, { messages: 1200, connection: 'away' });
+    expect(lab.balance).toMatchObject({ outOfView: 'upstream', rate: null });
+    const { values } = lab.run(60).watch.find('upstreamSkipped')!;
+    expect(values['messages']).toBe(lab.truth.skipped);
+    expect(cutAt - (values['since'] as { time: number }).time).toSatisfy(
+      (earlier: number) => earlier >= 0 && earlier <= 6000,
+    );
   });
 
   it.each([{}, { retention: 'workqueue' }] as const)(
