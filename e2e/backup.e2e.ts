@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { connectAs } from '#scripts/demo/client.ts';
 import { askApp, createStream } from '#testing/account-api.ts';
 import { retryingPublishOptions } from '#testing/new-stream.ts';
-import { chooseAction } from './support/action-menu.ts';
+import { chooseAction, offeredActions } from './support/action-menu.ts';
 import { expectCleanAtRest } from './support/axe.ts';
 import { goTo, openDemo } from './support/console.ts';
 import { expect, test } from './support/test.ts';
@@ -111,4 +111,24 @@ test('a stream is backed up to a file and restored; stopping either leaves nothi
   await outside.close();
   await progress.getByRole('link', { name: 'Open stream' }).click();
   await expect(page.getByTestId('stream-title')).toContainText('SHELF');
+});
+
+test('a backup is not offered as that of a later stream of the same name', async ({ page }) => {
+  const create = () => createStream(world.cluster, { name: 'AGAIN', subjects: ['AGAIN'], num_replicas: 1 });
+  await create();
+  await openDemo(page, world);
+  await goTo(page, 'streams/APP/AGAIN');
+  await chooseAction(page, 'Back up…');
+  const dialog = page.getByRole('dialog');
+  await addConnection(page, 'APP', world.cluster.logins.app);
+  await dialog.getByRole('button', { name: 'Back up', exact: true }).click();
+  await expect(dialog.getByTestId('backup-state')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await page.keyboard.press('Escape');
+  expect(await offeredActions(page)).toContain('Backup ready…');
+
+  await askApp(world.cluster, 'STREAM.DELETE.AGAIN');
+  await expect(page.getByText('Stream not found')).toBeVisible({ timeout: 30_000 });
+  await create();
+  await chooseAction(page, 'Back up…', { timeout: 30_000 });
+  await expect(dialog).toContainText('The backup below is of an earlier stream with this name.');
 });

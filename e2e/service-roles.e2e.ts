@@ -324,7 +324,7 @@ test('a viewer’s pages load without a refusal, and those of an operator say wh
     await visitPage('servers', () => main.getByTestId('server-row'));
     await visitPage(path, () => main.getByText('This needs the operator role'));
   }
-  await visitPage('activity', () => main.getByTestId('change-row').filter({ hasText: 'Ada · admin' }));
+  await visitPage('activity', () => main.getByTestId('change-row').filter({ hasText: 'Ada', hasNotText: '· admin' }));
   expect(refusals).toEqual([]);
 });
 

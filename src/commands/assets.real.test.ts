@@ -176,7 +176,7 @@ describeLines('2.11')('stream and consumer actions on three %s servers', (line) 
       removes: { atLeast: 10, atMost: 10 },
       effect: { firstMatching: 1 },
     });
-    expect(await run(page, bySubject)).toMatchObject({ kind: 'verified', result: { kind: 'purged', left: 0 } });
+    expect(await run(page, bySubject)).toMatchObject({ kind: 'verified', result: { kind: 'purged', left: 18 } });
     expect((await info('FULL')).state).toMatchObject({ messages: 18 });
     expect(await refusalOf(page, bySubject)).toBe('unchanged');
 

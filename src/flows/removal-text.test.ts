@@ -17,6 +17,10 @@ const reset: Plan = {
 
 it.each<[Removal, string]>([
   [{ atLeast: 29, atMost: 29 }, 'Permanently deletes 29 messages.'],
+  [
+    { atLeast: 1, atMost: 600, likely: 378 },
+    'Permanently deletes about 378 messages, judging by their average size, and at most 600.',
+  ],
   [{ atLeast: 3, atMost: 2900 }, 'Permanently deletes between 3 and 2,900 messages.'],
   [{ atLeast: 0, atMost: 29 }, 'Can permanently delete up to 29 messages.'],
   [{ atLeast: 0, atMost: null }, 'Can permanently delete an unknown number of messages.'],

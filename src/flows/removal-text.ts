@@ -8,9 +8,10 @@ import type { Translate } from '#ui/translate.ts';
 const maxNamesShown = 12;
 
 /** How many messages a change deletes. */
-export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
+export function describeRemoval(t: Translate, { atLeast, atMost, likely }: Removal): string {
   if (atMost === null) return t('removal:uncounted');
   if (atLeast === atMost) return t('removal:exactly', { count: atMost });
+  if (likely !== undefined) return t('removal:likely', { count: likely, atMost: formatCount(atMost) });
   if (atLeast === 0) return t('removal:atMost', { count: atMost });
   return t('removal:between', { atLeast: formatCount(atLeast), atMost: formatCount(atMost) });
 }

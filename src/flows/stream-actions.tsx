@@ -6,7 +6,6 @@ import { bucketOf } from '#domain/base/bucket-names.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
 import { streamActionHref, streamActions, type StreamActionId } from '#state/actions/asset-actions.ts';
-import { useJob } from '#state/actions/use-job.ts';
 import { useFlows } from '#state/flows.tsx';
 import { useMayRun } from '#state/sign-in/use-person.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
@@ -14,6 +13,7 @@ import { paths } from '#text/paths.ts';
 import { Button, ButtonLink } from '#ui/button.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { ActionMenu, type ActionHandler } from './action-menu.tsx';
+import { useBackup } from './backups/use-backup.ts';
 import { useOpenCommand } from './open-command.ts';
 import { useReplicaTargets } from './replica-targets.ts';
 
@@ -95,9 +95,9 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
 /** A backup continues while its dialog is closed. */
 function useBackupLabel({ key }: StreamModel): string {
   const { t } = useTranslation();
-  const { view } = useJob('backup', key);
+  const { view, isOfEarlier } = useBackup(key);
   if (view.state === 'starting' || view.state === 'running') return t('backup:running');
-  return t(view.state === 'ended' && view.end.kind === 'done' ? 'backup:ready' : 'backup:open');
+  return t(view.state === 'ended' && view.end.kind === 'done' && !isOfEarlier ? 'backup:ready' : 'backup:open');
 }
 
 function BucketLink({ stream }: { readonly stream: StreamModel }) {

@@ -94,3 +94,7 @@ describe('the content security policy watcher', () => {
     expect(watch.blocked).toBe(false);
   });
 });
+
+it('masks a password of a few letters, but not those letters within a word', () => {
+  expect(sanitize('maximum connections exceeded for pass=x', ['x'])).toBe('maximum connections exceeded for pass=***');
+});

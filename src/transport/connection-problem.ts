@@ -46,10 +46,15 @@ export function isAuthProblem(problem: LinkProblem): boolean {
   return problem.code === 'wrongPassword' || problem.code === 'expiredCredentials' || problem.code === 'badCredentials';
 }
 
+/** A very short secret is also a part of ordinary words, and masking it there would give it away. */
+function patternOf(secret: string): string | RegExp {
+  return /^[a-z]{1,7}$/i.test(secret) ? new RegExp(`(?<![a-z])${secret}(?![a-z])`, 'g') : secret;
+}
+
 /** Makes external text safe to show: removes secrets and control characters, and truncates it. */
 export function sanitize(text: string, secrets: readonly string[]): string {
   const known = secrets.filter((secret) => secret !== '').sort((a, b) => b.length - a.length);
-  const hidden = known.reduce((rest, secret) => rest.replaceAll(secret, '***'), text);
+  const hidden = known.reduce((rest, secret) => rest.replaceAll(patternOf(secret), '***'), text);
   return hidden
     .replaceAll(/\/\/[^/\s@]*@/g, '//***@')
     .replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ')

@@ -99,7 +99,15 @@ export const isRising = v.exactOptional(v.literal(true));
 
 /** The engine sends no change that removes more messages than its confirmed plan has here. */
 export const confirmedRemoval = v.optional(
-  limited(shape<Omit<Removal, 'upstreams'>>({ atLeast: count, atMost: v.nullable(count), isRising }), mayRemove),
+  limited(
+    shape<Omit<Removal, 'upstreams'>>({
+      atLeast: count,
+      atMost: v.nullable(count),
+      likely: v.exactOptional(count),
+      isRising,
+    }),
+    mayRemove,
+  ),
 );
 
 const messageTime = v.nullable(serverTime);

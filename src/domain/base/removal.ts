@@ -9,6 +9,8 @@ export interface Removal {
   readonly atLeast: Count;
   /** `null`: no upper bound is known. */
   readonly atMost: Count | null;
+  /** If the number depends on the messages' sizes: how many it is at their average size. */
+  readonly likely?: Count;
   /** The other streams that the messages are in, because the changed stream starts to mirror or source them. */
   readonly upstreams?: readonly StreamName[];
   /** The person has seen the count rise, and confirms whatever it has come to when the change is made. */

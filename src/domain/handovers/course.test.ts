@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { controlsOf, conversionSteps, failoverSteps, holdsApplications, whereabouts } from './course.ts';
 import type { Handover } from './handover.ts';
 
-function course(kind: Handover['kind'], steps: Handover['steps']) {
+function course(kind: Handover['kind'], steps: Handover['steps'], mayStrand = true) {
   return steps.map(({ name }, step) => {
-    const at = { kind, steps, step, state: 'running', isReturning: false } as const;
+    const at = { kind, steps, step, state: 'running', isReturning: false, mayStrand } as const;
     return [name, whereabouts(at), holdsApplications(at) && 'holds', ...controlsOf(at)].filter(Boolean).join(' ');
   });
 }
@@ -47,4 +47,8 @@ it('a failover can be taken back until the mirror stops mirroring', () => {
     'place promoted holds',
     'resume promoted holds',
   ]);
+});
+
+it('a failover whose mirror had to catch up speaks of no messages left behind', () => {
+  expect(course('failOver', failoverSteps(true), false).at(-1)).toBe('resume caughtUp holds');
 });

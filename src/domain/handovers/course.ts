@@ -75,7 +75,7 @@ export function controlsOf(handover: Course & Pick<Handover, 'state' | 'isReturn
 }
 
 /** Where the messages are, and which of the current leg's two streams takes new ones. */
-export function whereabouts(handover: Course & Pick<Handover, 'state'>) {
+export function whereabouts(handover: Course & Pick<Handover, 'state' | 'mayStrand'>) {
   if (handover.state === 'takenBack') return 'inOld';
   if (handover.kind === 'comeBack') {
     if (hasPassed(handover, 'delete')) return hasPassed(handover, 'mirrorAgain') ? 'mirrored' : 'inNew';
@@ -83,7 +83,10 @@ export function whereabouts(handover: Course & Pick<Handover, 'state'>) {
     return hasPassed(handover, 'close') ? 'stranded' : 'twoOrigins';
   }
   if (hasPassed(handover, 'keep')) return 'converted';
-  if (hasPassed(handover, 'open')) return handover.kind === 'failOver' ? 'promoted' : 'switched';
+  if (hasPassed(handover, 'open')) {
+    if (handover.kind !== 'failOver') return 'switched';
+    return handover.mayStrand ? 'promoted' : 'caughtUp';
+  }
   if (hasReached(handover, 'detach')) return 'promoting';
   if (hasReached(handover, switchOf(handover))) return 'switching';
   return hasReached(handover, 'close') ? 'closed' : 'inOld';

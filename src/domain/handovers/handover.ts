@@ -155,6 +155,8 @@ export interface Handover extends HandoverTask {
   /** A conversion that was taken back after its first switch goes on to the old settings. */
   readonly isReturning: boolean;
   readonly tally: HandoverTally;
+  /** `false`: a failover lets the mirror catch up with its closed origin. */
+  readonly mayStrand: boolean;
   /** It has stopped with publishers refused or consumers paused. */
   readonly keepsWaiting: boolean;
   /** Of the current step, if it counts anything. */

@@ -63,6 +63,15 @@ export function keepsWaiting(record: HandoverRecord): boolean {
 
 export function shownOf(record: HandoverRecord, progress: Handover['progress']): Handover {
   const { id, kind, stream, person, startedAt, legs, steps, step, state, trouble, isReturning, tally } = record;
-  const course = { legs, steps, step, state, trouble, isReturning, keepsWaiting: keepsWaiting(record) };
+  const course = {
+    legs,
+    steps,
+    step,
+    state,
+    trouble,
+    isReturning,
+    mayStrand: record.mayStrand,
+    keepsWaiting: keepsWaiting(record),
+  };
   return { id, kind, stream, person, startedAt, ...course, tally, progress };
 }

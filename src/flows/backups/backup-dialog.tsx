@@ -7,7 +7,6 @@ import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { useOwnConnection } from '#state/account/use-access.ts';
 import { useInContext } from '#state/cluster/use-in-context.ts';
-import { useJob } from '#state/actions/use-job.ts';
 import { useLowestVersion } from '#state/cluster/use-lowest-version.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { useMayRun } from '#state/sign-in/use-person.ts';
@@ -24,6 +23,7 @@ import { Dialog } from '#ui/dialog.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { BackupState } from './backup-state.tsx';
+import { useBackup } from './use-backup.ts';
 import { ConnectionNotice } from '#flows/account/connection-notice.tsx';
 
 export interface BackupDialogProps {
@@ -41,7 +41,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
   const lowest = useLowestVersion();
   const refusal = isBackupUnsupported(model?.config?.storage ?? null, lowest) ? t('backup:memory') : null;
   const canCheck = !checksWhileSending(lowest);
-  const job = useJob('backup', stream);
+  const job = useBackup(stream);
   const mayRestore = useMayRun('streamRestore');
   const [consumers, setConsumers] = useState(true);
   const [check, setCheck] = useState(true);
@@ -98,6 +98,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
                 )}
               </>
             )}
+            {job.isOfEarlier && <Notice tone="warn" title={t('backup:ofEarlier')} />}
             <BackupState stream={stream} job={job} isChecked={check && canCheck} />
           </>
         )}

@@ -25,7 +25,7 @@ import { VerifyFirst } from '#flows/verification/verify-first.tsx';
 import { LeftOut, StreamSteps } from './bulk-rows.tsx';
 import { describeBulk, detailOf, nameStreams, summaryOfBulk } from './bulk-text.ts';
 import { holdersOf } from './holders.ts';
-import { useBulkPlans, type BulkOrder } from './use-bulk-plans.ts';
+import { streamsToRetry, useBulkPlans, type BulkOrder } from './use-bulk-plans.ts';
 
 export interface BulkDialogProps {
   readonly initial: BulkAction;
@@ -69,7 +69,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
   const done = new Set(
     allowed.flatMap(({ stream }, at) => (run?.states[at] && isStepDone(run.states[at]) ? [stream] : [])),
   );
-  const left = order.streams.filter((stream) => !done.has(stream));
+  const left = streamsToRetry(planned, done);
   const plans = allowed.map(({ plan }) => plan);
   const copies = useCopiesOf(action.kind === 'streamDelete' ? allowed.map(({ stream }) => stream.key) : []);
   const text = describeBulk(t, action, plans, copies.map(nameOfCopy));

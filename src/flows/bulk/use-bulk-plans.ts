@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { bulkCommand, type BulkAction } from '#domain/actions/bulk/bulk.ts';
 import type { Command, Plan } from '#domain/actions/commands/command.ts';
+import { isTransientRefusal } from '#domain/actions/commands/refusal.ts';
 import { asStepOfRun } from '#domain/actions/preconditions/copy-risk.ts';
 import type { DurationMs } from '#domain/base/time.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
@@ -50,4 +51,14 @@ export function useBulkPlans(order: BulkOrder): readonly PlannedStream[] {
     return () => ended.abort();
   }, [order]);
   return made?.of === order ? made.planned : [];
+}
+
+/** What a run has left, without the streams that it would only leave out again, such as one with no replica to move. */
+export function streamsToRetry(
+  planned: readonly PlannedStream[],
+  done: ReadonlySet<StreamModel>,
+): readonly StreamModel[] {
+  const isRefusedForGood = ({ answer }: PlannedStream) =>
+    answer.ok && answer.value.permit.kind === 'refused' && !isTransientRefusal(answer.value.permit.reason);
+  return planned.filter((one) => !done.has(one.stream) && !isRefusedForGood(one)).map(({ stream }) => stream);
 }

@@ -23,7 +23,7 @@ import { ReplaceLink } from '#flows/replacement/replace-link.tsx';
 /** The incident behind these has a guide. */
 const ofOutages: readonly RefusalReason[] = [
   ...(['noLeader', 'noMetaLeader', 'leaderSilent', 'noOtherMember', 'noSpareVote', 'noQuorum'] as const),
-  ...(['othersIncomplete', 'notReported', 'serverSilent', 'copySilent', 'returnUncertain'] as const),
+  ...(['othersIncomplete', 'notReported', 'serverSilent', 'domainSilent', 'copySilent', 'returnUncertain'] as const),
 ];
 const ofRoom: readonly RefusalReason[] = ['noRoomElsewhere', 'tooFewServers', 'streamsStay', 'versionTooOld'];
 

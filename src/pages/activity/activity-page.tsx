@@ -16,7 +16,7 @@ import { saveFile } from '#ui/save-file.ts';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { ChangesPanel } from './changes-panel.tsx';
-import { entryName, entryPath } from './entry-text.ts';
+import { entryName, entryTarget } from './entry-text.ts';
 import { EventFilters } from './event-filters.tsx';
 import { eventSearch, isFiltered } from './event-search.ts';
 import { EventsPanel } from './events-panel.tsx';
@@ -64,7 +64,7 @@ function MatchingOperations() {
   const { rows, cutAt } = useEntriesInRange();
   const entries = useMemo(() => {
     const textOf = (entry: AuditEntry) =>
-      [entryName(t, entry), entryPath(entry, nameOf), entry.actor.person, entry.actor.user].join('\n');
+      [entryName(t, entry), entryTarget(entry, nameOf), entry.actor.person, entry.actor.user].join('\n');
     return filterRows(selectOperations(rows, search), textOf, search.filter);
   }, [rows, search, t, nameOf]);
   if (entries.length === 0 && cutAt === null) return null;

@@ -17,7 +17,7 @@ import { useTranslation, type Translate } from '#ui/translate.ts';
 import { exportedTime } from '#widgets/exported.ts';
 import { Name } from '#widgets/name.tsx';
 import { Status } from '#widgets/status.tsx';
-import { describeEntryEnd, entryName, entryPath } from './entry-text.ts';
+import { describeEntryEnd, entryName, entryPath, entryTarget } from './entry-text.ts';
 import { LeaderChange } from './leader-change.tsx';
 
 interface ChangesPanelProps {
@@ -105,7 +105,7 @@ function changeColumns(
   hasPeople: boolean,
   shortPath: (path: string) => string,
 ): readonly Column<AuditEntry>[] {
-  const targetOf = (entry: AuditEntry) => shortPath(entryPath(entry, nameOf));
+  const targetOf = (entry: AuditEntry) => shortPath(entryTarget(entry, nameOf));
   return [
     {
       id: 'time',
@@ -120,7 +120,7 @@ function changeColumns(
       width: hasPeople ? 'minmax(9rem, 1.5fr)' : 'minmax(6rem, 1fr)',
       priority: 2,
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
-      names: { user: ({ actor }) => [actor.person ?? '', actor.userName ?? actor.user ?? ''] },
+      names: { user: ({ actor }) => actor.person ?? actor.userName ?? actor.user ?? '' },
       cell: ({ actor: { person, tenant, user, userName } }) => (
         <span className="flex items-center whitespace-pre">
           {tenant !== undefined && (
@@ -128,15 +128,16 @@ function changeColumns(
               {t('audit:tenant')}
             </Chip>
           )}
-          {person !== undefined && <Name text={person} among="user" />}
-          {person !== undefined && user !== null && ' · '}
-          {(person === undefined || user !== null) && (
+          {/* In the service, the NATS user is the same for everybody. */}
+          {person === undefined ? (
             <Name
               text={userName ?? user ?? unknownText}
               among="user"
               full={user ?? unknownText}
               className="text-text-2"
             />
+          ) : (
+            <Name text={person} among="user" />
           )}
         </span>
       ),
@@ -161,7 +162,7 @@ function changeColumns(
           <Name
             text={targetOf(entry) || unnamed}
             among="other"
-            full={entryPath(entry, (id) => id) || unnamed}
+            full={entryTarget(entry, (id) => id) || unnamed}
             className="type-strong"
           />
         );

@@ -19,6 +19,11 @@ export function entryPath({ command }: AuditEntry, nameOf: (account: string) => 
   return (account === null ? names : [nameOf(account), ...names]).join('/');
 }
 
+/** The path, and who the client of a kick was. */
+export function entryTarget(entry: AuditEntry, nameOf: (account: string) => string): string {
+  return [entryPath(entry, nameOf), ...(entry.client ?? [])].join(' · ');
+}
+
 export function describeEntryEnd(t: Translate, { command, end }: AuditEntry): Described {
   if (end === null) return { tone: 'unknown', text: t('audit:open') };
   if (!isOperation(command)) return describeOutcome(t, end.outcome);

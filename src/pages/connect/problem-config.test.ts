@@ -32,6 +32,15 @@ describe('the suggested configuration fix', () => {
     expect(codes.map((code) => problemConfig(code, page)).join('\n')).not.toMatch(/accounts \{|system_account:/u);
   });
 
+  it.each([
+    ['maximum connections exceeded', false, /^max_connections/],
+    ['maximum connections exceeded', true, /^max_connections/],
+    ['maximum account active connections exceeded', false, /account.*\nlimits \{ max_connections/],
+    ['maximum account active connections exceeded', true, /^nsc edit account/],
+  ])('raises the limit that "%s" names (operator mode: %s)', (detail, signed, expected) => {
+    expect(problemConfig('connectionLimit', { ...page, signed }, detail)).toMatch(expected);
+  });
+
   it('uses nsc in operator mode', () => {
     const signed = { ...page, signed: true };
     expect(problemConfig('permissionsMissing', signed)).toMatch(/^SYS=\$\(nsc .*\nnsc edit user --account "\$SYS" /);

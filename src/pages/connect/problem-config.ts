@@ -1,5 +1,5 @@
 import { shellArgument } from '#domain/base/shell.ts';
-import type { ConnectProblemCode } from '#domain/session/access/errors.ts';
+import { isAccountLimit, type ConnectProblemCode } from '#domain/session/access/errors.ts';
 import { nscSystemAccountLookup } from '#domain/session/access/snippet.ts';
 
 /** What is known about this page and the connection attempt. */
@@ -20,7 +20,7 @@ export interface PageFacts {
 }
 
 /** Returns a configuration snippet that fixes the problem; `null` if none would. */
-export function problemConfig(code: ConnectProblemCode, page: PageFacts): string | null {
+export function problemConfig(code: ConnectProblemCode, page: PageFacts, detail: string | null = null): string | null {
   switch (code) {
     case 'unreachable':
       return websocket(page);
@@ -35,9 +35,10 @@ export function problemConfig(code: ConnectProblemCode, page: PageFacts): string
     case 'jetstreamDisabled':
       return 'jetstream {\n  store_dir: /var/lib/nats\n}';
     case 'connectionLimit':
+      if (!isAccountLimit(detail)) return 'max_connections: 65536';
       return page.signed
         ? 'nsc edit account --name ACCOUNT --conns -1\nnsc push --account ACCOUNT'
-        : 'max_connections: 65536';
+        : "# In the block of this user's account.\nlimits { max_connections: 1000 }";
     case 'wrongPassword':
     case 'notSystemAccount':
     case 'listDenied':

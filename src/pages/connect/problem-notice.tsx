@@ -11,7 +11,7 @@ export function ProblemNotice({ problem, page }: { readonly problem: ConnectProb
   const { t } = useTranslation();
   const { code, cause = code, detail } = problem;
   const url = problem.url ?? page?.url ?? '';
-  const config = page === undefined ? null : problemConfig(code, page);
+  const config = page === undefined ? null : problemConfig(code, page, detail);
   return (
     <div data-problem={code}>
       <Notice

@@ -8,7 +8,7 @@ import { useCopies } from '#state/cluster/use-copies.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { useFlows } from '#state/flows.tsx';
 import { useEndAccounts } from '#state/handovers/use-end-names.ts';
-import { handoverOf, useHandovers } from '#state/handovers/use-handovers.ts';
+import { handoverOf, isConversionCopy, useHandovers } from '#state/handovers/use-handovers.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
 import { fullName } from '#text/name-label.ts';
 import { paths } from '#text/paths.ts';
@@ -94,7 +94,8 @@ export function FailoverPanel({ stream: { key } }: { readonly stream: StreamMode
   const { t } = useTranslation();
   const { HandoverButton } = useFlows();
   const link = useCopies({ stream: key }).rows.find(({ stream, kind }) => stream === key && kind === 'mirror');
-  if (link === undefined) return null;
+  const { handovers } = useHandovers();
+  if (link === undefined || isConversionCopy(handovers, key)) return null;
   return (
     <Panel title={t('handovers:failover')}>
       <div className="flex flex-wrap items-center justify-between gap-3" data-testid="failover-loss">

@@ -1,4 +1,9 @@
-import type { ConnectProblem, ConnectProblemCode, ProblemCause } from '#domain/session/access/errors.ts';
+import {
+  isAccountLimit,
+  type ConnectProblem,
+  type ConnectProblemCode,
+  type ProblemCause,
+} from '#domain/session/access/errors.ts';
 import { claimsOf } from '#domain/session/access/user-keys.ts';
 import type { StartFailure } from '#service/failure.ts';
 import { explainRejection } from './explain-rejection.ts';
@@ -147,9 +152,11 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
     problem: `The responses of the servers are in a format that Conclave does not know${detail}.`,
     next: 'Update Conclave. If that does not help, report this message with the version of the servers.',
   }),
-  connectionLimit: ({ url }) => ({
+  connectionLimit: ({ url, detail }) => ({
     problem: `${url} has reached the connection limit of the server or the account.`,
-    next: 'Close other connections, or raise max_connections.',
+    next: isAccountLimit(detail)
+      ? 'Close other connections of the account, or raise its limit of connections.'
+      : 'Close other connections, or raise max_connections.',
   }),
   noReply: ({ url }) => ({
     problem: `${url} accepted the connection, but requests get no response.`,

@@ -18,3 +18,8 @@ export function handoverOf(handovers: readonly Handover[], stream: StreamKey): H
     legs.some(({ from, to }) => [from, to].some((end) => end.cluster === null && end.stream === stream));
   return handovers.find((one) => !isOver(one) && involves(one));
 }
+
+/** The mirror that a conversion makes is its temporary copy, and nothing to fail over to. */
+export function isConversionCopy(handovers: readonly Handover[], mirror: StreamKey): boolean {
+  return handoverOf(handovers, mirror)?.kind === 'convert';
+}

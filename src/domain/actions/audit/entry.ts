@@ -13,6 +13,8 @@ export interface AuditEntry {
   readonly command: Command | AuditedOperation;
   /** The request to be sent, with subject tokens joined; `null` if it could not be built, and for an operation. */
   readonly request: { readonly subject: string; readonly body: string; readonly over?: AccountId } | null;
+  /** Of a kick: the client's name, user and address, as far as it had them. Its id means nothing once it is gone. */
+  readonly client?: readonly string[];
   readonly before: PlanBasis;
   /** `null`: the outcome is unknown. The action is still running, or the page was closed or the engine lost first. */
   readonly end: AuditEnd | null;
@@ -46,9 +48,16 @@ export interface AuditEnd {
 /** Why a change is not sent: its entry is not on the service's disk, or not in a required audit stream. */
 export type AuditRefusal = 'auditNotSaved' | 'auditNotTaken';
 
-export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, request, basis }: Plan): AuditEntry {
+export function auditEntry(
+  id: string,
+  at: LocalMs,
+  actor: Actor,
+  { command, request, basis, effect }: Plan,
+): AuditEntry {
   const sent = request && { ...request, subject: request.subject.join('.') };
-  return { id, at, actor, command, request: sent, before: withoutFingerprint(basis), end: null };
+  const kicked = effect.kind === 'clientGoes' ? effect.client : null;
+  const client = kicked && { client: [kicked.name, kicked.user, kicked.ip].flatMap((part) => part ?? []) };
+  return { id, at, actor, command, request: sent, ...client, before: withoutFingerprint(basis), end: null };
 }
 
 function withoutFingerprint({ atRisk: _atRisk, ...readable }: PlanBasis): PlanBasis {

@@ -322,7 +322,7 @@ export type VerifiedResult =
   | { readonly kind: 'configured' }
   /** Like `configured`, and the stream has the backup's contents. */
   | { readonly kind: 'restored'; readonly messages: Count }
-  /** The messages are purged; `left` remain. */
+  /** The messages are purged; `left` remain in the stream. */
   | { readonly kind: 'purged'; readonly left: Count }
   | { readonly kind: 'messageGone' }
   /** The consumer is gone or (`isBack`) has since been recreated under the same name. */

@@ -16,6 +16,7 @@ export type RefusalReason =
   | 'dataTooOld'
   | 'noLeader'
   | 'noMetaLeader'
+  | 'domainSilent'
   | 'leaderSilent'
   | 'noOtherMember'
   | 'versionTooOld'
@@ -179,6 +180,7 @@ const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'dataTooOld',
   'noLeader',
   'noMetaLeader',
+  'domainSilent',
   'leaderSilent',
   'noSpareVote',
   'othersIncomplete',

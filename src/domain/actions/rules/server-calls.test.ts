@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '#testing/builders.ts';
 import { modelOf } from '#testing/replay.ts';
+import { auditEntry } from '#domain/actions/audit/entry.ts';
 import { serverName } from '#domain/base/ids.ts';
 import { serverMs } from '#domain/base/time.ts';
 import type { ConnectionFacts } from '#domain/replies/servers.ts';
@@ -111,4 +112,9 @@ describe('a configuration reload', () => {
   it('is refused while the loaded configuration is unknown', () => {
     expect(plan(reload, { kind: 'nothing' }).permit).toEqual(refused('configUnread'));
   });
+});
+
+it('the audit entry of a kick says who the client was', () => {
+  const kick = plan(close, found({ ...started(1), ip: '10.0.0.7' }));
+  expect(auditEntry('1', at(0), { user: null, account: null }, kick).client).toEqual(['shop', 'app', '10.0.0.7']);
 });

@@ -55,7 +55,7 @@ export const streamPurge: Action<PurgeCommand> = {
     if (now === null || now.created !== basis.asked || effect.kind !== 'messagesGo' || effect.before === null)
       return { kind: 'open', reason: 'timeout' };
     return isPurged(command, effect.before, effect.firstMatching, now)
-      ? { kind: 'done', result: { kind: 'purged', left: now.matching ?? now.messages } }
+      ? { kind: 'done', result: { kind: 'purged', left: now.messages } }
       : { kind: 'open', reason: 'timeout' };
   },
 };

@@ -75,3 +75,12 @@ describe('deleting a stream', () => {
     expect(verdictOf(model, plan())).toEqual({ kind: 'open', reason: 'timeout' });
   });
 });
+
+it('blames a cut-off site on its servers, and not on a meta group that may well have a leader', () => {
+  const sites = cluster.withServer('e1', { domain: 'edge', cluster: 'edge' }).withStream('E', ['e1']);
+  const cut = modelOf([...sites.poll(0), ...sites.kill('e1').poll(2000)], 2200);
+  const stream = streamKey(domainName('edge'), accountId('APP'), streamName('E'));
+  const later = { ...context, now: at(2200) };
+  expect(planCommand(cut, { ...command, stream }, later).permit).toEqual(refused('domainSilent'));
+  expect(planCommand(cut, command, later).permit).toEqual({ kind: 'allowed' });
+});

@@ -28,7 +28,7 @@ import {
   verifyReplicas,
 } from '#domain/actions/preconditions/group.ts';
 import { damageRefusal } from '#domain/actions/preconditions/successor.ts';
-import { administrationRefusal } from './administration.ts';
+import { administrationRefusal, metaLeaderRefusal } from './administration.ts';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
 type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;
@@ -183,7 +183,7 @@ function metaRefusal(
   if (common !== null) return common;
   if (!stream || stream.source !== 'reported') return 'notReported';
   if (isMetaHidden(model, stream.domain)) return administrationRefusal(model, stream.domain);
-  return model.metas.get(stream.domain)?.leadership.kind === 'led' ? null : 'noMetaLeader';
+  return metaLeaderRefusal(model, stream.domain);
 }
 
 /** The group without the replica on `from`, and the servers that could take it. */

@@ -91,7 +91,11 @@ function beyond(amount: Count, limit: Limit): Count {
 }
 
 function overBytes({ messages, bytes }: StoredMessages, limit: Limit): CountBounds {
-  return between(1, min(messages, Math.ceil(approximate(beyond(bytes, limit)) / smallestMessage)));
+  const excess = approximate(beyond(bytes, limit));
+  const bounds = between(1, min(messages, Math.ceil(excess / smallestMessage)));
+  return excess === 0
+    ? bounds
+    : { ...bounds, likely: Math.ceil((excess * approximate(messages)) / approximate(bytes)) };
 }
 
 function overPerSubject({ messages, subjectCount, bySubject }: StoredMessages, limit: Limit): CountBounds {

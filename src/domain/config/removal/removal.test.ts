@@ -33,6 +33,16 @@ function consumer(name: string, floor: number, config: Partial<ConsumerConfig> =
 }
 const listed = (...consumers: ConsumerInterest[]): Known => ({ consumers, consumerCount: consumers.length });
 
+it('a lower max_bytes removes about as many messages as its excess holds at their average size', () => {
+  const edit = { before: streamConfig({}), after: streamConfig({ maxBytes: 22_200 }), versions: [] };
+  const removal = removalOf({ kind: 'streamUpdate', ...edit } as ContentChange, {
+    ...stored,
+    messages: 600,
+    bytes: 60_000,
+  });
+  expect(removal).toEqual({ atLeast: 1, atMost: 600, likely: 378 });
+});
+
 describe('an edit of a stream', () => {
   const edit = (after: Partial<StreamConfig>, before: Partial<StreamConfig> = {}, version = '2.15.3') =>
     ({

@@ -103,5 +103,7 @@ function together(causes: readonly Cause[], stored: StoredMessages): CountBounds
   const oldest = counted.flatMap(({ takesOldest, atMost }) => (takesOldest ? [atMost] : [])).reduce(max, 0);
   const others = counted.flatMap(({ takesOldest, atMost }) => (takesOldest ? [] : [atMost]));
   const atLeast = counted.map((one) => one.atLeast).reduce(max, 0);
-  return between(atLeast, min(sum([oldest, ...others]), stored.messages));
+  const bounds = between(atLeast, min(sum([oldest, ...others]), stored.messages));
+  const [only, another] = counted.filter(({ atMost }) => atMost !== 0);
+  return only?.likely === undefined || another ? bounds : { ...bounds, likely: only.likely };
 }

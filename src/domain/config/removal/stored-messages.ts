@@ -29,6 +29,7 @@ export type StoredRange = Pick<StoredMessages, 'messages' | 'firstSeq' | 'lastSe
 export interface CountBounds {
   readonly atLeast: Count;
   readonly atMost: Count;
+  readonly likely?: Count;
 }
 
 export const exactly = (messages: Count): CountBounds => ({ atLeast: messages, atMost: messages });

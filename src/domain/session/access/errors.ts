@@ -65,3 +65,8 @@ export type OpError =
   /** The credentials belong to a different account than requested. `null`: the server does not report which (2.9). */
   | { readonly code: 'wrongAccount'; readonly account: string | null }
   | { readonly code: 'bug'; readonly detail: string };
+
+/** Whether the connection limit that a server names is the account's, and not its own. */
+export function isAccountLimit(detail: string | null): boolean {
+  return /account active connections/i.test(detail ?? '');
+}

@@ -4,6 +4,7 @@ import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
 import { useCopies } from '#state/cluster/use-copies.ts';
 import { useStreams } from '#state/cluster/use-streams.ts';
 import { useFlows } from '#state/flows.tsx';
+import { isConversionCopy, useHandovers } from '#state/handovers/use-handovers.ts';
 import { fullName } from '#text/name-label.ts';
 import { useTranslation } from '#ui/translate.ts';
 import { describeFailoverLoss } from '#widgets/handovers/handover-text.ts';
@@ -16,9 +17,13 @@ const maxShown = 10;
 export function FailoverOffer({ incident }: { readonly incident: Incident }) {
   const { t } = useTranslation();
   const { HandoverButton } = useFlows();
+  const { handovers } = useHandovers();
   const cutOff = useCopies().rows.filter(
-    ({ kind, state, outOfView }) =>
-      kind === 'mirror' && outOfView !== 'stream' && (outOfView !== null || isStopped(state)),
+    ({ kind, stream, state, outOfView }) =>
+      kind === 'mirror' &&
+      !isConversionCopy(handovers, stream) &&
+      outOfView !== 'stream' &&
+      (outOfView !== null || isStopped(state)),
   );
   const { rows: streams } = useStreams(cutOff.length > 0);
   const subjects = incident.findings.flatMap((finding) => finding.subjects);

@@ -24,6 +24,7 @@ export default {
   open: 'Back up…',
   running: 'Backup running…',
   ready: 'Backup ready…',
+  ofEarlier: 'The backup below is of an earlier stream with this name.',
   title: 'Backup of {{stream}}',
   close: 'Close',
   contents: 'Current contents',

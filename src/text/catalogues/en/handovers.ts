@@ -225,6 +225,7 @@ export default {
     inNew: 'All messages are in {{to}}, which takes writes.',
     promoting: '{{to}} is being promoted, and does not take writes yet.',
     promoted: '{{to}} takes writes. Messages that it had not mirrored are only in {{from}}.',
+    caughtUp: '{{to}} takes writes. It had caught up with {{from}}, which is closed.',
     twoOrigins: '{{from}} may still take writes, and may hold messages that {{to}} lacks.',
     stranded: '{{from}} is closed, and may hold messages that {{to}} lacks.',
     recovered: '{{to}} has the messages that only {{from}} held. {{from}} is closed.',

@@ -5,6 +5,7 @@ export default {
   dataTooOld: 'The data is out of date. Wait for the next poll.',
   noLeader: 'There is no leader to perform this action.',
   noMetaLeader: 'The meta group has no leader, so nothing can be created or changed.',
+  domainSilent: 'No server of this JetStream domain is responding.',
   leaderSilent: 'The leader is not responding.',
   noOtherMember: 'No peer can take over: a successor must be responding, seen by the leader and have the data.',
   versionTooOld: 'At least one server runs a version that does not support this action.',

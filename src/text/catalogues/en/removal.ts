@@ -5,6 +5,8 @@ export default {
   atMost_one: 'Can permanently delete {{count}} message.',
   atMost_other: 'Can permanently delete up to {{count}} messages.',
   between: 'Permanently deletes between {{atLeast}} and {{atMost}} messages.',
+  likely_one: 'Permanently deletes about {{count}} message, judging by the average size, and at most {{atMost}}.',
+  likely_other: 'Permanently deletes about {{count}} messages, judging by their average size, and at most {{atMost}}.',
   uncounted: 'Can permanently delete an unknown number of messages.',
   rising: 'The count is rising, and may be higher when you confirm.',
   why: {

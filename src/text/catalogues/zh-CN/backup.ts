@@ -19,6 +19,7 @@ export default {
   open: '备份…',
   running: '正在备份…',
   ready: '备份已就绪…',
+  ofEarlier: '下面的备份属于此前的同名流。',
   title: '{{stream}} 的备份',
   close: '关闭',
   contents: '当前内容',

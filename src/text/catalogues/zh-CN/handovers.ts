@@ -193,6 +193,7 @@ export default {
     inNew: '所有消息都在 {{to}} 中，它正在接受写入。',
     promoting: '正在提升 {{to}}，它尚未接受写入。',
     promoted: '{{to}} 正在接受写入。它未镜像到的消息只在 {{from}} 中。',
+    caughtUp: '{{to}} 正在接受写入。它已追上 {{from}}，后者已关闭。',
     twoOrigins: '{{from}} 可能仍在接受写入，并且可能保存着 {{to}} 缺少的消息。',
     stranded: '{{from}} 已关闭，可能保存着 {{to}} 缺少的消息。',
     recovered: '{{to}} 已包含原先只有 {{from}} 保存的消息。{{from}} 已关闭。',

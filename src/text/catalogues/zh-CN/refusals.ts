@@ -4,6 +4,7 @@ export default {
   dataTooOld: '数据已过时，请等待下一次轮询。',
   noLeader: '没有可执行此操作的领导者。',
   noMetaLeader: '元数据组没有领导者，无法创建或更改任何资源。',
+  domainSilent: '此 JetStream 域中没有服务器响应。',
   leaderSilent: '领导者无响应。',
   noOtherMember: '没有其他对等节点可以接任。接任者必须有响应、与领导者保持联系且持有数据。',
   versionTooOld: '至少有一台服务器的版本不支持此操作。',

@@ -2,6 +2,7 @@ export default {
   exactly_other: '永久删除 {{count}} 条消息。',
   atMost_other: '可能永久删除最多 {{count}} 条消息。',
   between: '永久删除 {{atLeast}} 至 {{atMost}} 条消息。',
+  likely_other: '按平均大小估算，将永久删除约 {{count}} 条消息，最多 {{atMost}} 条。',
   uncounted: '可能永久删除消息，数量未知。',
   rising: '该数量正在增加，确认时可能更多。',
   why: {
