@@ -55,7 +55,7 @@ test('a damaged leader is found, replaced, rebuilt and verified again', { tag: '
 
   await goTo(page, 'streams/APP/ORDERS');
   await expect(page.getByTestId('verification')).toContainText('Last verified');
-  await expect(page.getByText('The replicas differed when they were last verified.')).toBeVisible();
+  await expect(page.getByText('The replica on n3 lacks messages.')).toBeVisible();
   await chooseAction(page, 'Scale…');
   await dialog.getByRole('combobox').selectOption('1');
   await expect(dialog).toContainText('The leader’s replica was not found intact.');

@@ -1,12 +1,17 @@
 import { beforeAll, describe, expect, it, test } from 'vitest';
 import { accountId, domainName, peerId, serverName } from '#domain/base/ids.ts';
 import { localMs } from '#domain/base/time.ts';
+import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { tenantFacts } from '#domain/cluster/facts/tenant-facts.ts';
+import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
 import type { Summary } from '#domain/cluster/model/summary.ts';
 import type { Leadership } from '#domain/cluster/raft/leadership.ts';
 import type { Quorum } from '#domain/cluster/raft/quorum.ts';
+import { aCluster, at, live } from '#testing/builders.ts';
 import { englishTranslator } from '#testing/messages.ts';
 import { fixtureNames, fixtureNow, modelFixture } from '#testing/model-fixtures.ts';
 import { fc, test as property } from '#testing/property.ts';
+import { fold } from '#testing/replay.ts';
 import type { Translate } from '#ui/translate.ts';
 import { overviewHeadline, type OverviewHeadlineInput } from './overview-headline.ts';
 
@@ -367,4 +372,17 @@ test.each(fixtureNames)('every number for the fixture %s matches a count of its 
   expect(number(/(\d+) streams? (?:has|have) lost quorum/)).toBe(counted('noQuorum'));
   expect(text.startsWith('Healthy'), text).toBe(stale === null && model.summary.mark === 'ok');
   expect(number(/(\d+) streams? (?:is|are) electing/)).toBe(counted('electing'));
+});
+
+it.each([
+  ['APP', 'Healthy', /^3\/3 servers responding/],
+  ['APPP', 'Unknown', /^No server reports JetStream for the account APPP\. Check its name\.$/],
+])('the verdict for a tenant of the account %s is %s', (name, verdict, reason) => {
+  const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
+  const tenant = accountId(name);
+  const model = assemble(tenantFacts(fold([live(), ...cluster.poll(0)]), tenant), emptyInventory(), null, at(100));
+  const parts = { summary: model.summary, metas: [...model.metas.values()], accounts: [...model.accounts.values()] };
+  const problems = { count: 0, worst: null, setAside: 0 };
+  const headline = overviewHeadline(t, { ...parts, tenant, problems, stale: null, now: model.now });
+  expect([headline.verdict, headline.reason]).toEqual([verdict, expect.stringMatching(reason)]);
 });

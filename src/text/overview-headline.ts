@@ -26,7 +26,7 @@ export interface OverviewHeadlineInput {
   readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
   /** A tenant may be unable to see the meta group. */
   readonly tenant?: AccountId;
-  readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
+  readonly accounts: readonly Pick<AccountModel, 'id' | 'name' | 'isUnreported'>[];
   readonly problems: Omit<ProblemCount, 'unlisted'> | null;
   /** Why the data is stale: our connection or the engine. `null` if it is current. */
   readonly stale: 'link' | 'engine' | null;
@@ -85,7 +85,11 @@ function verdictOf({ summary, problems }: OverviewHeadlineInput, isWrong: boolea
   return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
 }
 
-function lesserTrouble(t: Translate, { summary: { underReplicated, stalled }, metas }: OverviewHeadlineInput): string {
+function lesserTrouble(
+  t: Translate,
+  { summary: { underReplicated, damaged, stalled }, metas }: OverviewHeadlineInput,
+): string {
+  if (damaged) return t('overview:sentence.damaged', { count: damaged });
   if (underReplicated > 0) return t('overview:sentence.underReplicated', { count: underReplicated });
   if (stalled) return t('overview:sentence.stalled', { count: stalled.count, stream: fullName(stalled.first) });
   return t(metas.length === 0 ? 'overview:sentence.detailsOfStreams' : 'overview:sentence.details');
@@ -239,6 +243,8 @@ function notKnown(
 }
 
 function unseen(t: Translate, { summary, accounts }: OverviewHeadlineInput): readonly string[] {
+  const unreported = accounts.find(({ isUnreported }) => isUnreported);
+  if (unreported) return [t('overview:sentence.noAccount', { account: literal(unreported.name) })];
   if (summary.unseenAccounts.length === 0) return [];
   const names = summary.unseenAccounts.map((id) => accounts.find((account) => account.id === id)?.name ?? id);
   const key =

@@ -1,4 +1,5 @@
 import type { HealthMark, Presence, ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { lacksMessages } from '#domain/cluster/model/marks.ts';
 import { isInLameDuck } from '#domain/cluster/model/presence.ts';
 import type { ContactStatus, LogStatus } from '#domain/cluster/raft/replica-status.ts';
 import type { CatchUp } from '#domain/cluster/raft/store-status.ts';
@@ -83,10 +84,11 @@ export function RaftLogIndicator({ status }: { readonly status: LogStatus }) {
 export function StreamDataIndicator({
   replica,
 }: {
-  readonly replica: Pick<ReplicaModel, 'store' | 'state' | 'presence' | 'byLeader'>;
+  readonly replica: Pick<ReplicaModel, 'store' | 'state' | 'presence' | 'byLeader' | 'isDamaged'>;
 }) {
   const { t } = useTranslation();
   const { store: status, state, presence } = replica;
+  if (lacksMessages(replica)) return <Status mark="warn" word={t('model:store.damaged')} />;
   switch (status.kind) {
     case 'leader':
       return (

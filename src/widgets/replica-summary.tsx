@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import type { ReplicaModel } from '#domain/cluster/model/cluster-model.ts';
+import { shownMarkOf } from '#domain/cluster/model/marks.ts';
 import { Mark } from '#ui/mark.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { Crown } from './crown.tsx';
@@ -28,7 +29,7 @@ export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly
           key={replica.server ?? replica.peer ?? ''}
           className={clsx('contents', replicas.length > 3 ? 'not-first:*:first:ml-0.5' : 'not-first:*:first:ml-1.5')}
         >
-          <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />
+          <Mark tone={shownMarkOf(replica)} size={10} label={t(`model:mark.${shownMarkOf(replica)}`)} />
           {replica.role === 'leader' && <Crown />}
           <Name
             text={replica.server ?? replica.peer ?? '?'}

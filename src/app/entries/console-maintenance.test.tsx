@@ -133,6 +133,23 @@ describe('the replacement of a server', () => {
     );
   });
 
+  it('calls nothing done for a server that never existed', async () => {
+    await openConsole(code, threeServers(), 'servers/nope/replace?away=yes');
+    await shows('noSuchServer');
+    expect(page().textContent).toContain('No server is named nope');
+    expect(page().querySelector('[data-mark="ok"]')).toBeNull();
+  });
+
+  it('is done when a server that it has followed is removed', async () => {
+    const cluster = generateCluster({ servers: 4, streams: 0, accounts: ['APP'] });
+    await openConsole(code, cluster, 'servers/n4/replace');
+    await pass(3000);
+    nodeOf(cluster, 'n4').up = false;
+    await shows('away');
+    cluster.metaMembers.pop();
+    await shows('done');
+  });
+
   it('ends only when a server that has returned is refilled', async () => {
     const { cluster, orders } = await withDeadServer('servers/n3/take-out');
     await shows('needsServer');

@@ -160,11 +160,12 @@ describe('a tenant’s page', () => {
     expect(await purges('ACME', maxEntries)).toBe(maxEntries);
   });
 
-  it('is empty for an account that does not exist, and unsure of that while a server is down', async () => {
+  it('is empty, and never healthy, for an account that does not exist', async () => {
     const { open, advance, cluster } = await twoAccounts();
     const row = open('NOBODY').watch('cluster');
     await advance(4000);
-    expect(row()).toMatchObject([{ accounts: [{ id: 'NOBODY' }], summary: { mark: 'ok', streams: 0, reading: null } }]);
+    const accounts = [{ id: 'NOBODY', isUnreported: true }];
+    expect(row()).toMatchObject([{ accounts, summary: { mark: 'unknown', streams: 0, reading: null } }]);
     nodeOf(cluster, 'n4').up = false;
     await advance(6000);
     expect(row()).toMatchObject([{ problems: { count: 0 }, summary: { unseenAccounts: ['NOBODY'] } }]);

@@ -1,5 +1,6 @@
 import { isPassed, type ChecklistStep } from '#domain/actions/maintenance/checklist.ts';
 import { assetsOf, tagOf } from '#domain/actions/maintenance/stop-impact.ts';
+import { hasHealthyReplicas } from '#domain/cluster/model/health.ts';
 import { isInService } from '#domain/cluster/model/presence.ts';
 import type { Translate } from '#ui/translate.ts';
 import type { MaintenanceState } from './use-maintenance.ts';
@@ -14,7 +15,7 @@ export function describeStepCount(t: Translate, step: ChecklistStep, state: Main
     case 'ready': {
       // While the server is away, the streams' health says nothing about this step.
       if (step.state === 'skipped' || state.server === null || !isInService(state.server.presence)) return null;
-      const healthy = streams.filter(({ health }) => health === 'healthy').length;
+      const healthy = streams.filter(hasHealthyReplicas).length;
       return t('maintenance:count.healthy', { healthy, count: streams.length });
     }
     case 'impact':

@@ -1,7 +1,8 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { replacementOf, type Replacement } from '#domain/actions/maintenance/replacement.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import { useCluster } from '#state/cluster/use-rows.ts';
+import { useRows } from '#state/engine/use-topic.ts';
 import { useClusterKey } from '#state/use-page-search.ts';
 import { literal } from '#text/literal.ts';
 import { paths } from '#text/paths.ts';
@@ -21,7 +22,8 @@ export function ReplacementPage({ name, state }: { readonly name: ServerName; re
   const clusterRow = useCluster();
   const { cluster, consumers } = state;
   const replacement = useMemo(() => replacementOf(cluster, consumers, name), [cluster, consumers, name]);
-  const verdict = verdictOf(replacement);
+  const isKnown = useIsKnown(name, replacement);
+  const verdict = replacement.stage === 'done' && !isKnown ? 'noSuchServer' : verdictOf(replacement);
   const server = literal(name);
   return (
     <Page title={t('replace:title', { server })}>
@@ -39,13 +41,29 @@ export function ReplacementPage({ name, state }: { readonly name: ServerName; re
           </div>
         )}
         {replacement.stage === 'away' && <AwayView away={replacement} />}
-        {'fate' in replacement && <RefillView name={name} refill={replacement} />}
+        {verdict === 'noSuchServer' && (
+          <div className="flex max-w-prose flex-col items-start gap-3">
+            <p>{t('replace:noSuchServer')}</p>
+            <ButtonLink href={paths.servers(key)}>{t('servers:all')}</ButtonLink>
+          </div>
+        )}
+        {'fate' in replacement && verdict !== 'noSuchServer' && <RefillView name={name} refill={replacement} />}
       </div>
     </Page>
   );
 }
 
+/** The cluster forgets a removed server, so only this page or the activity can tell it from one that never existed. */
+function useIsKnown(server: ServerName, replacement: Replacement): boolean {
+  const isRecorded = useRows('activity', { history: { part: { kind: 'server', server } } }).rows.length > 0;
+  const isPresent = replacement.stage === 'away' || ('fate' in replacement && replacement.fate !== 'removed');
+  const [seen, setSeen] = useState<ServerName | null>(null);
+  if (isPresent && seen !== server) setSeen(server);
+  return isPresent || seen === server || isRecorded;
+}
+
 const tones = {
+  noSuchServer: 'unknown',
   unknown: 'unknown',
   noMetaLeader: 'crit',
   needsServer: 'warn',

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import * as v from 'valibot';
 import { streamPlace } from '#domain/base/ids.ts';
-import { messageLagOf } from '#domain/cluster/lag/board.ts';
+import { lagStandingOf } from '#domain/cluster/lag/board.ts';
 import type { LagBoard, LagRow } from '#domain/cluster/lag/lag-model.ts';
 import { useLagBoard, useLagHistory, useServerLag } from '#state/cluster/use-lag.ts';
 import { useCluster, useServers } from '#state/cluster/use-rows.ts';
@@ -89,25 +89,24 @@ export function LagPage() {
   );
 }
 
+const isInSync = (row: LagRow) => lagStandingOf(row) === 'inSync';
+
 function Board({ board }: { readonly board: LagBoard }) {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [{ filter }, set] = usePageSearch(search);
   const [behind, recovered] = useMemo(
-    () => [board.rows.filter((row) => messageLagOf(row) !== 0), board.rows.filter((row) => messageLagOf(row) === 0)],
+    () => [board.rows.filter((row) => !isInSync(row)), board.rows.filter(isInSync)],
     [board.rows],
   );
   const hasUnknown = board.unknown > 0;
+  const short = formatCount(board.behind + board.damaged);
   return (
     <>
       {board.rows.length > 0 && (
         <Panel
           title={t(hasUnknown ? 'lag:board.behindOrUnknown' : 'lag:board.behindNow')}
-          meta={
-            hasUnknown
-              ? t('lag:board.counts', { behind: formatCount(board.behind), unknown: formatCount(board.unknown) })
-              : formatCount(board.behind)
-          }
+          meta={hasUnknown ? t('lag:board.counts', { behind: short, unknown: formatCount(board.unknown) }) : short}
           right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
           padding="none"
         >

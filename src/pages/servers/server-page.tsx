@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { ServerModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { useFindingsOf } from '#state/cluster/use-incidents.ts';
 import { useLateMarks } from '#state/cluster/use-late-marks.ts';
 import { useMutedServers } from '#state/cluster/use-muted-servers.ts';
 import { useCluster, useServer } from '#state/cluster/use-rows.ts';
@@ -18,7 +19,6 @@ import { formatMoment } from '#text/locale.ts';
 import { paths, withRange } from '#text/paths.ts';
 import { EmptyState } from '#ui/empty-state.tsx';
 import { KeyValues, StatRow } from '#ui/key-values.tsx';
-import { Mark } from '#ui/mark.tsx';
 import { Page } from '#ui/page.tsx';
 import { Panel } from '#ui/panel.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
@@ -28,6 +28,7 @@ import { Age } from '#widgets/age.tsx';
 import { Crown } from '#widgets/crown.tsx';
 import { serverAttributes } from '#widgets/data-attributes.ts';
 import { FailureImpactLink } from '#widgets/failure-impact/failure-impact-link.tsx';
+import { TitleMark } from '#widgets/findings/title-mark.tsx';
 import { comparableRateKind } from '#widgets/message-rate.ts';
 import { Name } from '#widgets/name.tsx';
 import { PresenceLabel } from '#widgets/presence.tsx';
@@ -70,13 +71,14 @@ function Server({ server }: { readonly server: ServerModel }) {
   const cluster = useClusterKey();
   const range = useChosenRange();
   const { ServerActions, CancelMute } = useFlows();
+  const findings = useFindingsOf({ kind: 'server', server: server.name });
   const mute = useMutedServers().find((one) => one.server === server.name);
   const isResponding = server.presence.kind === 'answering';
   return (
     <Page
       title={
         <span className="inline-flex items-center gap-2" data-testid="server-title" {...serverAttributes(server)}>
-          <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} size={14} />
+          <TitleMark tone={server.mark} label={t(`model:mark.${server.mark}`)} findings={findings} />
           <Name text={server.name} />
           {server.metaRole === 'leader' && <Crown />}
         </span>

@@ -12,6 +12,7 @@ import type { Behind } from '#domain/cluster/trends/behind.ts';
 import { samplesAcks } from '#domain/cluster/trends/processing-times.ts';
 import { useAccountNames } from '#state/account/use-account-names.ts';
 import { useAccountQuery, type AccountQueryResult } from '#state/account/use-account-query.ts';
+import { useFindingsOf } from '#state/cluster/use-incidents.ts';
 import { useConsumer, useStream } from '#state/cluster/use-streams.ts';
 import { useTrendCharts } from '#state/cluster/use-trend-charts.ts';
 import { useConsumerList } from '#state/cluster/use-trends.ts';
@@ -23,7 +24,6 @@ import { formatMoment, joinSentences } from '#text/locale.ts';
 import { paths, withRange } from '#text/paths.ts';
 import { Button } from '#ui/button.tsx';
 import { EmptyState } from '#ui/empty-state.tsx';
-import { Mark } from '#ui/mark.tsx';
 import { Notice } from '#ui/notice.tsx';
 import { Page } from '#ui/page.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
@@ -32,6 +32,7 @@ import { AccountPrefix } from '#widgets/account-prefix.tsx';
 import { ActivityLink } from '#widgets/activity/activity-link.tsx';
 import { Age } from '#widgets/age.tsx';
 import { consumerAttributes } from '#widgets/data-attributes.ts';
+import { TitleMark } from '#widgets/findings/title-mark.tsx';
 import { Name } from '#widgets/name.tsx';
 import { ConsumerMark } from '#widgets/trends/consumer-mark.tsx';
 import { TrendPanel } from '#widgets/trends/trend-chart.tsx';
@@ -146,15 +147,16 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
   const isPaused = answer?.ok === true ? answer.value.facts.paused : consumer.paused;
   const row = useConsumerList(consumer.stream).rows.find(({ key }) => key === consumer.key) ?? null;
   useRows('consumerTimes', { onScreen: [consumer.key] });
+  const findings = useFindingsOf({ kind: 'consumer', consumer: consumer.key });
   const tone = isGone ? 'unknown' : consumer.mark;
   return (
     <Page
       title={
         <span data-testid="consumer-title" {...consumerAttributes(consumer)} className="inline-flex items-center gap-2">
-          {tone === 'ok' && row !== null ? (
+          {tone === 'ok' && row !== null && findings.length === 0 ? (
             <ConsumerMark row={row} size={14} />
           ) : (
-            <Mark tone={tone} size={14} label={t(`model:mark.${tone}`)} />
+            <TitleMark tone={tone} label={t(`model:mark.${tone}`)} findings={findings} />
           )}
           <Name text={consumer.name} />
         </span>

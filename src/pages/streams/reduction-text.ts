@@ -1,15 +1,18 @@
 import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { lacksMessages } from '#domain/cluster/model/marks.ts';
 import { isNotResponding } from '#domain/cluster/model/presence.ts';
 import { formatList, joinSentences } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';
 import type { Translate } from '#text/translator.ts';
 
-const causes = ['down', 'leaving', 'cutOff'] as const;
+const causes = ['down', 'leaving', 'cutOff', 'damaged'] as const;
 
-function causeOf({ presence, contact }: ReplicaModel): (typeof causes)[number] | null {
+function causeOf(replica: ReplicaModel): (typeof causes)[number] | null {
+  const { presence, contact } = replica;
   if (isNotResponding(presence)) return 'down';
   if (presence.kind === 'answering' && presence.leaving !== undefined) return 'leaving';
-  return contact.kind === 'lost' ? 'cutOff' : null;
+  if (contact.kind === 'lost') return 'cutOff';
+  return lacksMessages(replica) ? 'damaged' : null;
 }
 
 /** Says which replicas a degraded stream cannot count on, and why. */

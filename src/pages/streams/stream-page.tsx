@@ -2,6 +2,7 @@ import { Suspense } from 'react';
 import { streamPlace, type StreamKey } from '#domain/base/ids.ts';
 import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { conditionOf } from '#domain/cluster/model/health.ts';
+import { useFindingsOf } from '#state/cluster/use-incidents.ts';
 import { useStream } from '#state/cluster/use-streams.ts';
 import { useVerifications } from '#state/cluster/use-verifications.ts';
 import { useFlowLack, useFlows } from '#state/flows.tsx';
@@ -11,12 +12,12 @@ import { literal } from '#text/literal.ts';
 import { paths, type StreamTab } from '#text/paths.ts';
 import { Deferred } from '#ui/deferred.tsx';
 import { EmptyState } from '#ui/empty-state.tsx';
-import { Mark } from '#ui/mark.tsx';
 import { Page } from '#ui/page.tsx';
 import { Skeleton } from '#ui/skeleton.tsx';
 import { useTranslation } from '#ui/translate.ts';
 import { Age } from '#widgets/age.tsx';
 import { leaderOf, streamAttributes } from '#widgets/data-attributes.ts';
+import { TitleMark } from '#widgets/findings/title-mark.tsx';
 import { describeLack } from '#widgets/lack-text.ts';
 import { Name } from '#widgets/name.tsx';
 import { useHasOneAccount } from '#widgets/one-account.ts';
@@ -107,9 +108,10 @@ function Content({ stream, tab }: StreamPageProps) {
 
 function Title({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
+  const findings = useFindingsOf({ kind: 'stream', stream: stream.key });
   return (
     <span data-testid="stream-title" {...streamAttributes(stream)} className="inline-flex items-center gap-2">
-      <Mark tone={stream.mark} size={14} label={t(`model:health.${conditionOf(stream)}`)} />
+      <TitleMark tone={stream.mark} label={t(`model:health.${conditionOf(stream)}`)} findings={findings} />
       <Name text={stream.name} />
     </span>
   );
@@ -121,9 +123,10 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
   const hasOneAccount = useHasOneAccount();
   const leader = literal(leaderOf(stream));
   const replicas = stream.configuredReplicas ?? unknownText;
-  const summary = streamSummaryKey(stream);
+  const summary = streamSummaryKey(stream, useFindingsOf({ kind: 'stream', stream: stream.key }));
   const [verification] = useVerifications([stream.key]);
-  const differs = summary === 'healthy' && Boolean(verification?.comparison?.faults.length);
+  const differs =
+    (summary === 'healthy' || summary === 'disagreeing') && Boolean(verification?.comparison?.faults.length);
   return (
     <>
       {!hasOneAccount && (

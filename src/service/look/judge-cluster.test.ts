@@ -151,7 +151,7 @@ describe('what one read only hints at is watched', () => {
           : {};
       }),
     );
-    expect(outcome).toMatchObject({ hasWatched: true, checked: 'unknown' });
+    expect(outcome).toMatchObject({ hasWatched: true, checked: 'warning' });
   });
 
   /** Changes every part of a reply that has the field. */

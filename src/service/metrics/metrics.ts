@@ -37,7 +37,7 @@ export interface Metric {
   readonly samples: readonly Sample[];
 }
 
-export const streamStates: Readonly<Record<Exclude<Condition, 'sealed'>, string>> = {
+export const streamStates: Readonly<Record<Exclude<Condition, 'sealed' | 'damaged'>, string>> = {
   healthy: 'healthy',
   catchingUp: 'catching_up',
   reduced: 'degraded',
@@ -50,9 +50,10 @@ export const streamStates: Readonly<Record<Exclude<Condition, 'sealed'>, string>
   stalled: 'stalled',
 };
 
-/** The state that the pages show. A sealed stream is as it is meant to be, and so counts as healthy. */
+/** The state that the pages show. A sealed stream is as it is meant to be, and so counts as healthy. A damaged one counts as degraded. */
 export function streamStateOf(stream: StreamModel): string {
   const condition = conditionOf(stream);
+  if (condition === 'damaged') return streamStates.reduced;
   return streamStates[condition === 'sealed' ? 'healthy' : condition];
 }
 

@@ -8,7 +8,6 @@ import { ensureNatsServer } from '#scripts/nats-server/ensure.ts';
 import { newestLine } from '#scripts/nats-server/lines.ts';
 import { testedLines } from '#scripts/nats-server/tested-lines.ts';
 import { serverName } from '#domain/base/ids.ts';
-import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
 import { ClusterModule } from '#engine/modules/cluster/module.ts';
 import { leaderOf } from '#testing/engine/operate.ts';
 import { served, type Served } from './served.ts';
@@ -35,7 +34,7 @@ function numbersOf({ model }: Served) {
       { ...one.state, consumers: one.consumers?.count },
       { ...one.config, other: null },
       [one.health, one.spare, one.group.quorum, leaderOf(one)],
-      one.replicas.map((replica) => [replica.server, replica.role, replica.log, replica.store, replicaBytes(replica)]),
+      one.replicas.map((replica) => [replica.server, replica.role, replica.log, replica.store]),
     ]),
     consumers: byName(consumers.values(), (one) => [
       [one.pending, one.ackPending, one.redelivered, one.waiting, one.delivered, one.ackFloor],

@@ -148,11 +148,12 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
 }
 
 /** Leaves out the time of the last report, which has a column of its own. */
-function StreamData({ store, presence }: Pick<LagRow, 'store' | 'presence'>) {
+function StreamData(row: LagRow) {
   const { t } = useTranslation();
-  if (store.kind === 'leader') return <Status mark="ok" word={t('lag:leader')} />;
+  const { store, isDamaged } = row;
+  if (store.kind === 'leader' && !isDamaged) return <Status mark="ok" word={t('lag:leader')} />;
   if (store.kind === 'atMost') return <Status mark="unknown" word={t('lag:board.atMost', { count: store.messages })} />;
-  return <StreamDataIndicator replica={{ store, presence, state: null }} />;
+  return <StreamDataIndicator replica={{ ...row, state: null }} />;
 }
 
 function Peak({ peak, kept }: Pick<LagRow, 'peak' | 'kept'>) {

@@ -1,3 +1,4 @@
+import { lagStandingOf } from '#domain/cluster/lag/board.ts';
 import type { LagBoard, LagRow } from '#domain/cluster/lag/lag-model.ts';
 import type { HealthMark } from '#domain/cluster/model/cluster-model.ts';
 import { literal } from '#text/literal.ts';
@@ -6,17 +7,21 @@ import { fullName } from '#text/name-label.ts';
 import type { Translate } from '#ui/translate.ts';
 import type { DataAttributes } from '#widgets/data-attributes.ts';
 
-/** Summarises the board in one sentence: how many replicas lag, which lags most, and how many are unknown. */
+/** Summarises the board in one sentence: how many replicas are damaged or lag, which lags most, and how many are unknown. */
 export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {
-  const { rows, behind, unknown, replicaCount: replicas } = board;
+  const { rows, damaged, behind, unknown, replicaCount: replicas } = board;
   if (replicas === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
   const unknownLag = unknown === 0 ? '' : t('lag:board.unknown', { count: unknown });
-  const [worst] = rows;
-  if (behind === 0 || !worst) {
+  const worst = rows.find((row) => lagStandingOf(row) === 'behind');
+  const knownLag = worst ? t('lag:board.behind', { count: behind, of: replicas, ...namesOf(worst) }) : '';
+  if (damaged > 0 && rows[0]) {
+    const damage = t('lag:board.damaged', { count: damaged, ...namesOf(rows[0]) });
+    return { mark: 'warn', text: joinSentences([damage, knownLag, unknownLag]) };
+  }
+  if (!worst) {
     if (unknown > 0) return { mark: 'unknown', text: joinSentences([t('lag:board.noneKnown'), unknownLag]) };
     return { mark: 'ok', text: t('lag:board.inSync', { count: replicas }) };
   }
-  const knownLag = t('lag:board.behind', { count: behind, of: replicas, ...namesOf(worst) });
   return { mark: worst.mark, text: joinSentences([knownLag, unknownLag]) };
 }
 

@@ -2,6 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import { compare, type Count } from '#domain/base/count.ts';
 import type { HealthMark as MarkValue } from '#domain/cluster/model/cluster-model.ts';
 import { conditionOf } from '#domain/cluster/model/health.ts';
+import { shownMarkOf } from '#domain/cluster/model/marks.ts';
 import { furthestBehind, survivalRank } from '#domain/cluster/placement/arrange.ts';
 import type { PlacementCell } from '#domain/cluster/placement/cell.ts';
 import type { PlacementRow } from '#domain/cluster/placement/row.ts';
@@ -160,7 +161,7 @@ function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) 
     <span className="flex min-w-0 items-center gap-1">
       {cells.map(({ server, state, replica }) => (
         <span key={server} className="contents not-first:*:first:ml-1.5">
-          <Mark tone={replica?.mark ?? 'busy'} size={10} />
+          <Mark tone={replica ? shownMarkOf(replica) : 'busy'} size={10} />
           {state === 'leader' && <Crown />}
           <Name text={server} among="server" />
           {state !== 'leader' && (

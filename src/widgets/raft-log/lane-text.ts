@@ -7,7 +7,7 @@ import type {
   RaftPosition,
 } from '#domain/cluster/raft-log/raft-log.ts';
 import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '#text/format.ts';
-import { formatClock, joinSentences } from '#text/locale.ts';
+import { formatClock, formatList, joinSentences } from '#text/locale.ts';
 import { fullName } from '#text/name-label.ts';
 import type { Translate } from '#ui/translate.ts';
 
@@ -105,6 +105,9 @@ export function summariseRaftLog(
 ): { readonly mark: HealthMark; readonly text: string } {
   if (lanes.some(({ messages }) => messages.kind === 'unknown' && messages.why === 'noLeader'))
     return { mark: 'unknown', text: t('lag:summary.noLeader') };
+  const damaged = lanes.filter(({ lacksMessages }) => lacksMessages).map(laneName);
+  if (damaged.length > 0)
+    return { mark: 'warn', text: t('streams:cause.damaged', { count: damaged.length, servers: formatList(damaged) }) };
   const outOfSync = lanes.filter((lane) => gapMark(lane) !== 'ok').toSorted((a, b) => severity(b) - severity(a));
   const [worst, ...others] = outOfSync;
   if (!worst) {

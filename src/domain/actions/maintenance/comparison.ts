@@ -3,6 +3,7 @@ import type { StreamModel } from '#domain/cluster/model/cluster-model.ts';
 import { isInService } from '#domain/cluster/model/presence.ts';
 import type { EvacuationCluster } from '#domain/actions/evacuation/evacuation.ts';
 import { leaderOf } from '#domain/actions/preconditions/group.ts';
+import { hasHealthyReplicas } from '#domain/cluster/model/health.ts';
 
 /** In the order in which a URL holds them, so new ones go last. */
 const storedFigures = [
@@ -25,7 +26,7 @@ export function figuresOf(
   return {
     servers: servers.filter(({ presence }) => isInService(presence)).length,
     streams: streams.length,
-    healthy: count(({ health }) => health === 'healthy'),
+    healthy: count(hasHealthyReplicas),
     consumers: streams.reduce((sum, { consumers }) => sum + (consumers?.count ?? 0), 0),
     replicas: server === null ? null : count(({ replicas }) => replicas.some((one) => one.server === server)),
     leaders: server === null ? null : count((stream) => leaderOf(stream) === server),

@@ -7,6 +7,7 @@ import { peerIdOf } from '#domain/cluster/raft/peer-id.ts';
 import type { PeerTarget } from '#domain/actions/commands/command.ts';
 import type { EvacuationCluster, StayReason } from '#domain/actions/evacuation/evacuation.ts';
 import { ReplicaPlacer } from '#domain/actions/evacuation/replica-placer.ts';
+import { damagedOn } from '#domain/actions/preconditions/group.ts';
 import { isOn } from '#domain/actions/rules/server-loss.ts';
 import { blockersOf, consumerBlockers } from './blockers.ts';
 import type { Blocker } from './checklist.ts';
@@ -120,10 +121,15 @@ function refillOf(
   const streams = cluster.streams.filter(({ domain }) => domains.includes(domain));
   const keys = new Set(streams.map(({ key }) => key));
   const consumers = all.filter(({ stream }) => keys.has(stream));
-  const blockers = domains.flatMap((domain) => [
+  const found = domains.flatMap((domain) => [
     ...blockersOf(cluster, domain, { complete: true }),
     ...consumerBlockers(cluster, consumers, domain),
   ]);
+  // A damaged replica holds up no maintenance, but its stream is not fully replicated.
+  const named = new Set(found.flatMap((one) => ('streams' in one ? one.streams : [])).map(({ key }) => key));
+  const damaged = streams.filter((stream) => !named.has(stream.key) && damagedOn(stream).length > 0);
+  const blockers: readonly Blocker[] =
+    damaged.length === 0 ? found : [...found, { kind: 'notWhole', streams: damaged }];
   const behind = {
     streams: blockers.flatMap((one) => ('streams' in one ? one.streams : [])),
     consumers: blockers.flatMap((one) => ('consumers' in one ? one.consumers : [])),

@@ -31,9 +31,19 @@ export function assembleAccounts(
       name: names.get(id) ?? id,
       access,
       streams: knowledgeOf(context, id, facts, outage),
+      ...(outage === 'none' && isUnreported(context, id) && { isUnreported: true }),
     });
   }
   return keepMapIdentity(previous, fresh);
+}
+
+/** A tenant's account is in its model because a role or a token names it, rightly or not. */
+function isUnreported({ facts: { isOfOneAccount }, snapshots }: AssemblyContext, id: AccountId): boolean {
+  if (!isOfOneAccount) return false;
+  const servers = [...snapshots.values()].flatMap(({ facts }) => facts ?? []);
+  return (
+    servers.some(({ listed }) => listed) && !servers.some((one) => one.listed?.accounts.has(id) || one.accounts.has(id))
+  );
 }
 
 function knowledgeOf(

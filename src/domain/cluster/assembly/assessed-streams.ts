@@ -1,8 +1,7 @@
 import { keepIdentity } from '#domain/base/equality.ts';
 import type { Assessment } from '#domain/cluster/model/assessment.ts';
 import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
-import { conditionMark, conditionOf } from '#domain/cluster/model/health.ts';
-import { withSpareVotes } from './damaged-replicas.ts';
+import { withFlawsCounted } from './damaged-replicas.ts';
 
 /** The last result for each row, so that an assessed row keeps its identity for as long as the plain one does. */
 const assessed = new WeakMap<StreamModel, StreamModel>();
@@ -28,8 +27,7 @@ function assessStream(stream: StreamModel, assessment: Assessment): StreamModel 
   const replicas = stream.replicas.map((replica) => assessReplica(replica, stream, assessment));
   const intake = stream.intake === 'open' && assessment.stalled?.has(stream.key) ? 'stalled' : stream.intake;
   if (intake === stream.intake && replicas.every((replica, at) => replica === stream.replicas[at])) return stream;
-  const marked = { ...stream, replicas, intake, mark: conditionMark[conditionOf({ health: stream.health, intake })] };
-  const row = keepIdentity(assessed.get(stream), withSpareVotes(marked));
+  const row = keepIdentity(assessed.get(stream), withFlawsCounted({ ...stream, replicas, intake }));
   assessed.set(stream, row);
   return row;
 }

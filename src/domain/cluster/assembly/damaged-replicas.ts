@@ -7,6 +7,7 @@ import { approximate, compare, max, subtract, type Count } from '#domain/base/co
 import type { LocalMs } from '#domain/base/time.ts';
 import type { StreamState } from '#domain/replies/jsz.ts';
 import type { ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { conditionMark, conditionOf } from '#domain/cluster/model/health.ts';
 import { realSettingsOf } from '#domain/cluster/model/real-settings.ts';
 import { spareVotes } from '#domain/cluster/model/usable-votes.ts';
 import { streamVote } from '#domain/cluster/model/votes.ts';
@@ -36,11 +37,12 @@ export function withDamage(
     const damage = damageOf(stream, replica, known ?? {}, report);
     return { ...replica, ...damage, ...(isEmptyReplica(replica.store) && { isDamaged: true }) };
   });
-  return withSpareVotes({ ...stream, replicas: marked });
+  return withFlawsCounted({ ...stream, replicas: marked });
 }
 
-/** Counts only the votes of replicas that are intact and reach each other. */
-export function withSpareVotes(stream: StreamModel): StreamModel {
+/** Brings the mark up to date, and counts only the votes of replicas that are intact and reach each other. */
+export function withFlawsCounted(row: StreamModel): StreamModel {
+  const stream = { ...row, mark: conditionMark[conditionOf(row)] };
   if (!stream.spare || stream.replicas.every(({ isDamaged, cutOffFrom }) => !isDamaged && !cutOffFrom)) return stream;
   const vote = streamVote(stream);
   return { ...stream, spare: vote && Math.max(0, spareVotes(vote)) };

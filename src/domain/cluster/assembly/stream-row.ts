@@ -81,7 +81,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
     health,
     offline: null,
     intake,
-    mark: conditionMark[conditionOf({ health, intake })],
+    mark: conditionMark[conditionOf({ health, intake, replicas })],
     cluster: source?.detail.group?.cluster ?? source?.snapshot.facts?.info?.cluster ?? null,
     configuredReplicas: configured,
     config,

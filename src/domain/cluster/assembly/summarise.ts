@@ -44,6 +44,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
     electing,
     leaderless,
     underReplicated: tally.underReplicated,
+    ...(tally.damaged > 0 && { damaged: tally.damaged }),
     ...stalledAmong(tally),
     consumers,
     nextLoss: rankServers(tally, ({ stops }) => stops).map(([server, stops]) => ({ server, stops })),
@@ -98,7 +99,8 @@ function markOf({ link, servers, metas, accounts, listing }: SummaryInput, tally
     if (isOutOfService(presence)) marks.add('warn');
     if (presence.kind === 'unknown') marks.add('unknown');
   }
-  for (const { streams: seen } of accounts.values()) if (seen !== 'complete') marks.add('unknown');
+  for (const { streams: seen, isUnreported } of accounts.values())
+    if (seen !== 'complete' || isUnreported) marks.add('unknown');
   if (listing?.silentConsumers || tally.omittedConsumers > 0) marks.add('unknown');
   return worstMark(marks, 'ok');
 }

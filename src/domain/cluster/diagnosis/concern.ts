@@ -22,7 +22,13 @@ export function findingAbout(incident: Incident, concern: Concern, hosts: readon
   return open.find((one) => isAbout(one, concern)) ?? (isHostDown && open.includes(cause) ? cause : undefined);
 }
 
-const lagCodes: readonly FindingCode[] = ['replicaBehind', 'catchUpStuck', 'replicaDetached', 'streamReduced'];
+const lagCodes: readonly FindingCode[] = [
+  'replicaBehind',
+  'catchUpStuck',
+  'replicaDetached',
+  'replicasDiffer',
+  'streamReduced',
+];
 
 function isAbout({ code, subjects, values }: Finding, concern: Concern): boolean {
   if (concern.kind === 'meta') return code.startsWith('meta') || subjects.some(({ kind }) => kind === 'meta');

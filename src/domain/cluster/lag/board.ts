@@ -2,6 +2,7 @@ import { approximate } from '#domain/base/count.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import { localMs } from '#domain/base/time.ts';
 import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { shownMarkOf } from '#domain/cluster/model/marks.ts';
 import { lagSpans } from './downsample.ts';
 import type { LagHistory } from './history.ts';
 import type { LagBoard, LagRow } from './lag-model.ts';
@@ -12,24 +13,35 @@ export const maxLagRows = 200;
 export function lagBoard(model: ClusterModel, history: LagHistory, use = history.use): LagBoard {
   const rows: LagRow[] = [];
   let replicaCount = 0;
-  let behind = 0;
-  let unknown = 0;
+  const counts = { damaged: 0, behind: 0, unknown: 0 };
   for (const stream of model.streams.values()) {
     if (stream.replicas.length < 2) continue;
     replicaCount += stream.replicas.length;
     for (const replica of stream.replicas) {
       const { server } = replica;
       if (server === null) continue;
-      const size = messageLagOf(replica);
-      if (size === null) unknown += 1;
-      else if (size > 0) behind += 1;
-      if (size !== 0 || wasBehind(history, stream, server, model)) rows.push(rowOf(history, stream, replica, server));
+      const standing = lagStandingOf(replica);
+      if (standing !== 'inSync') counts[standing] += 1;
+      if (standing !== 'inSync' || wasBehind(history, stream, server, model))
+        rows.push(rowOf(history, stream, replica, server));
     }
   }
   const worst = rows.sort(worstFirst);
   const { startedAt } = history;
   const more = Math.max(0, worst.length - maxLagRows);
-  return { rows: worst.slice(0, maxLagRows), behind, unknown, more, replicaCount, use, startedAt };
+  return { rows: worst.slice(0, maxLagRows), ...counts, more, replicaCount, use, startedAt };
+}
+
+/** Worst first. */
+const standings = ['damaged', 'behind', 'unknown', 'inSync'] as const;
+
+/** What the board, its headline and each server's row count a replica as. */
+export function lagStandingOf(replica: Pick<ReplicaModel, 'store' | 'isDamaged'>): (typeof standings)[number] {
+  if (replica.isDamaged) return 'damaged';
+  const messages = messageLagOf(replica);
+  // A bound of 0 says only that nothing was written since the replica last reported.
+  if (messages === null || (messages === 0 && replica.store.kind === 'atMost')) return 'unknown';
+  return messages > 0 ? 'behind' : 'inSync';
 }
 
 /** The lag in messages, exact or as an upper bound; `null` if unknown. */
@@ -46,10 +58,10 @@ export function messageLagOf({ store }: Pick<ReplicaModel, 'store'>): number | n
   }
 }
 
-/** Sorts by known lag, largest first; then replicas with unknown lag; then those that lagged earlier. */
+/** Sorts damaged replicas first; then by known lag, largest first; then replicas with unknown lag; then those that lagged earlier. */
 export function worstFirst(a: LagRow, b: LagRow): number {
   return (
-    rankOf(b) - rankOf(a) ||
+    rankOf(a) - rankOf(b) ||
     (messageLagOf(b) ?? 0) - (messageLagOf(a) ?? 0) ||
     (b.peak?.messages ?? 0) - (a.peak?.messages ?? 0) ||
     order(a.accountName, b.accountName) ||
@@ -59,9 +71,7 @@ export function worstFirst(a: LagRow, b: LagRow): number {
 }
 
 function rankOf(row: LagRow): number {
-  const size = messageLagOf(row);
-  if (size === null) return 1;
-  return size > 0 ? 2 : 0;
+  return standings.indexOf(lagStandingOf(row));
 }
 
 function order(a: string, b: string): number {
@@ -75,7 +85,7 @@ function wasBehind(history: LagHistory, { key }: StreamModel, server: ServerName
 
 function rowOf(history: LagHistory, stream: StreamModel, replica: ReplicaModel, server: ServerName): LagRow {
   const { key, domain, account, accountName, name } = stream;
-  const { role, presence, mark, store, log, asOf } = replica;
+  const { role, presence, isDamaged, store, log, asOf } = replica;
   const series = history.of(key, server);
   const peak = series && series.peak.value > 0 ? series.peak : null;
   return {
@@ -87,8 +97,9 @@ function rowOf(history: LagHistory, stream: StreamModel, replica: ReplicaModel, 
     server,
     role,
     presence,
-    mark,
+    mark: shownMarkOf(replica),
     store,
+    ...(isDamaged && { isDamaged }),
     log,
     peak: peak && { messages: peak.value, at: localMs(peak.at) },
     since: series?.since == null || store.kind === 'unknown' ? null : localMs(series.since),

@@ -12,6 +12,8 @@ export interface LagBoard {
   readonly behind: number;
   /** Replicas whose lag is unknown. */
   readonly unknown: number;
+  /** Replicas that lack messages which they will not fetch. They count only here. */
+  readonly damaged: number;
   /** Rows omitted beyond the limit. */
   readonly more: number;
   /** The replicas of all replicated streams. */
@@ -33,6 +35,7 @@ export interface LagRow {
   readonly presence: Presence;
   readonly mark: HealthMark;
   readonly store: StoreStatus;
+  readonly isDamaged?: true;
   readonly log: LogStatus;
   /** The largest known lag in the history; `null` if it never lagged or has no history. */
   readonly peak: { readonly messages: number; readonly at: LocalMs } | null;

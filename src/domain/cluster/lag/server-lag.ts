@@ -1,7 +1,7 @@
 import type { ServerName } from '#domain/base/ids.ts';
 import { localMs, type LocalMs } from '#domain/base/time.ts';
 import type { ClusterModel } from '#domain/cluster/model/cluster-model.ts';
-import { messageLagOf } from './board.ts';
+import { lagStandingOf, messageLagOf } from './board.ts';
 import type { LagHistory } from './history.ts';
 
 /** The lag of the replicas that one server holds of replicated streams. */
@@ -43,14 +43,11 @@ export function lagByServer(model: ClusterModel, history: LagHistory): ReadonlyM
       tally.replicas += 1;
       const peak = history.of(key, server)?.peak;
       if (peak && peak.value > (tally.peak?.messages ?? 0)) tally.peak = { messages: peak.value, at: localMs(peak.at) };
-      const messages = messageLagOf(replica);
-      if (replica.isDamaged) tally.damaged += 1;
-      // A bound of 0 says only that nothing was written since the replica last reported.
-      else if (messages === null || (messages === 0 && store.kind === 'atMost')) tally.unknown += 1;
-      else if (messages > 0) {
-        tally.behind += 1;
-        if (messages > (tally.worst?.messages ?? 0)) tally.worst = { messages, isBound: store.kind === 'atMost' };
-      }
+      const standing = lagStandingOf(replica);
+      if (standing !== 'inSync') tally[standing] += 1;
+      const messages = messageLagOf(replica) ?? 0;
+      if (standing === 'behind' && messages > (tally.worst?.messages ?? 0))
+        tally.worst = { messages, isBound: store.kind === 'atMost' };
     }
   }
   return tallies;

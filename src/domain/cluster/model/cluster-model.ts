@@ -211,8 +211,8 @@ export interface ReplicaModel extends ReplicaAssessment {
   readonly log: LogStatus;
   readonly store: StoreStatus;
   readonly mark: HealthMark;
-  /** Set if it cannot be asked: `store` is its leader's word, and the leader's size stands in for its own. */
-  readonly byLeader?: { readonly bytes: Count | null };
+  /** Set if it cannot be asked: `store` is its leader's word, and its size is unknown. */
+  readonly byLeader?: true;
   /** Set while it reports fewer messages than another replica: its figures at that time, for a later report to confirm. */
   readonly shortfall?: {
     readonly lastSeq: Count;
@@ -265,7 +265,7 @@ export interface StreamModel {
   /** The servers' reason for not running the stream, for example that one is older than the version that created it. */
   readonly offline: string | null;
   readonly intake: IntakeStatus;
-  /** The worse of `health` and `intake`: see `conditionOf`. */
+  /** The worst of `health`, `intake` and its replicas' damage: see `conditionOf`. */
   readonly mark: HealthMark;
   readonly cluster: ClusterName | null;
   /** `null` until the configuration is known. */
@@ -344,4 +344,6 @@ export interface AccountModel {
    * responding and the account cannot be queried.
    */
   readonly streams: 'complete' | 'reading' | 'unknown';
+  /** No server has JetStream for it, so it may not exist. */
+  readonly isUnreported?: true;
 }

@@ -38,11 +38,11 @@ describe('the intake of a stream', () => {
 
 describe('the condition of a stream', () => {
   it('is the worse of its replica health and its intake', () => {
-    expect(conditionOf({ health: 'healthy', intake: 'sealed' })).toBe('sealed');
-    expect(conditionOf({ health: 'reduced', intake: 'sealed' })).toBe('reduced');
-    expect(conditionOf({ health: 'reduced', intake: 'full' })).toBe('full');
-    expect(conditionOf({ health: 'noQuorum', intake: 'full' })).toBe('noQuorum');
-    expect(conditionOf({ health: 'catchingUp', intake: 'open' })).toBe('catchingUp');
+    expect(conditionOf({ health: 'healthy', intake: 'sealed', replicas: [] })).toBe('sealed');
+    expect(conditionOf({ health: 'reduced', intake: 'sealed', replicas: [] })).toBe('reduced');
+    expect(conditionOf({ health: 'reduced', intake: 'full', replicas: [] })).toBe('full');
+    expect(conditionOf({ health: 'noQuorum', intake: 'full', replicas: [] })).toBe('noQuorum');
+    expect(conditionOf({ health: 'catchingUp', intake: 'open', replicas: [] })).toBe('catchingUp');
   });
 
   it('is green only when everything works or the stream is sealed', () => {

@@ -4,6 +4,7 @@ import type { ReportedStreamConfig, SourceFacts, StreamState } from '#domain/rep
 import { isStuck, type Leadership } from '#domain/cluster/raft/leadership.ts';
 import type { Quorum } from '#domain/cluster/raft/quorum.ts';
 import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model.ts';
+import { lacksMessages } from './marks.ts';
 import { upstreamStalledAfter } from './upstream-silence.ts';
 
 /** The health of a stream's replicas. */
@@ -29,8 +30,8 @@ export type IntakeStatus =
   | 'stalled'
   | 'sealed';
 
-/** A stream's overall status. */
-export type Condition = StreamHealth | Exclude<IntakeStatus, 'open'>;
+/** A stream's overall status. `damaged`: a replica lacks messages that it will not fetch. */
+export type Condition = StreamHealth | 'damaged' | Exclude<IntakeStatus, 'open'>;
 
 /** Worst first. */
 export const conditions: readonly Condition[] = [
@@ -41,6 +42,7 @@ export const conditions: readonly Condition[] = [
   'electing',
   'full',
   'reduced',
+  'damaged',
   'stalled',
   'catchingUp',
   'sealed',
@@ -54,6 +56,7 @@ export const conditionMark: Readonly<Record<Condition, HealthMark>> = {
   stalled: 'warn',
   electing: 'busy',
   reduced: 'warn',
+  damaged: 'warn',
   full: 'warn',
   leaderless: 'crit',
   noQuorum: 'crit',
@@ -61,8 +64,21 @@ export const conditionMark: Readonly<Record<Condition, HealthMark>> = {
   unknown: 'unknown',
 };
 
-export function conditionOf({ health, intake }: Pick<StreamModel, 'health' | 'intake'>): Condition {
-  return intake !== 'open' && conditions.indexOf(intake) < conditions.indexOf(health) ? intake : health;
+export function conditionOf({
+  health,
+  intake,
+  replicas,
+}: Pick<StreamModel, 'health' | 'intake' | 'replicas'>): Condition {
+  const own = replicas.some(lacksMessages) ? worse(health, 'damaged') : health;
+  return intake === 'open' ? own : worse(own, intake);
+}
+
+export function hasHealthyReplicas({ health, replicas }: Pick<StreamModel, 'health' | 'replicas'>): boolean {
+  return health === 'healthy' && !replicas.some(lacksMessages);
+}
+
+function worse(a: Condition, b: Condition): Condition {
+  return conditions.indexOf(b) < conditions.indexOf(a) ? b : a;
 }
 
 export interface HealthInput {

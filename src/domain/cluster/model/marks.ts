@@ -1,7 +1,7 @@
 import type { LocalMs } from '#domain/base/time.ts';
 import type { PeerFacts } from '#domain/replies/raft.ts';
 import { contactStatus, type ContactStatus, type LogStatus } from '#domain/cluster/raft/replica-status.ts';
-import type { HealthMark, Presence } from './cluster-model.ts';
+import type { HealthMark, Presence, ReplicaModel } from './cluster-model.ts';
 
 /**
  * A follower's mark, from the leader's row. One that is not responding or not seen is `unknown`: not proven bad, but
@@ -30,6 +30,16 @@ export function logFollowerMark(
 export function contactOf(presence: Presence, row: PeerFacts | null, reportedAt: LocalMs | null): ContactStatus {
   if (presence.kind === 'silent' && (reportedAt === null || reportedAt <= presence.since)) return { kind: 'unknown' };
   return presence.kind === 'unknown' ? { kind: 'unknown' } : contactStatus(row);
+}
+
+/** It is damaged, and no lag shows that. One that is behind is described by its lag. */
+export function lacksMessages({ isDamaged, store }: Pick<ReplicaModel, 'isDamaged' | 'store'>): boolean {
+  return isDamaged === true && (store.kind === 'leader' || store.kind === 'complete');
+}
+
+/** A replica's own mark is about its part in the group, which a damaged one still plays. */
+export function shownMarkOf(replica: Pick<ReplicaModel, 'isDamaged' | 'store' | 'mark'>): HealthMark {
+  return lacksMessages(replica) ? 'warn' : replica.mark;
 }
 
 const order: readonly HealthMark[] = ['ok', 'busy', 'unknown', 'warn', 'crit'];

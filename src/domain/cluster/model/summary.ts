@@ -45,6 +45,8 @@ export interface Summary {
   readonly leaderless: number;
   /** Available streams that lack a replica. */
   readonly underReplicated: number;
+  /** Streams with a replica that lacks messages. Omitted if there are none. */
+  readonly damaged?: number;
   /** The streams that receive nothing from an upstream, with the first of their names. Omitted if there are none. */
   readonly stalled?: { readonly count: number; readonly first: string };
   readonly consumers: number;

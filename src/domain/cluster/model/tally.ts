@@ -2,7 +2,8 @@ import { bucketOf, type BucketKind } from '#domain/base/bucket-names.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { HealthMark, StreamModel } from './cluster-model.ts';
 import { failureGroups, type FailureGroup } from './failure-groups.ts';
-import { conditionMark } from './health.ts';
+import { conditionMark, conditionOf } from './health.ts';
+import { lacksMessages } from './marks.ts';
 import { isUnreported } from './replica-size.ts';
 import { criticalVoters } from './usable-votes.ts';
 import { isReplicated } from './votes.ts';
@@ -23,6 +24,7 @@ export interface StreamTally {
   readonly electing: number;
   readonly leaderless: number;
   readonly underReplicated: number;
+  readonly damaged: number;
   readonly consumers: number;
   /** Consumers that are counted but not loaded yet. */
   readonly unreadConsumers: number;
@@ -84,6 +86,7 @@ function emptyTally(): Sum {
     electing: 0,
     leaderless: 0,
     underReplicated: 0,
+    damaged: 0,
     consumers: 0,
     unreadConsumers: 0,
     omittedConsumers: 0,
@@ -110,6 +113,7 @@ function add(sum: Sum, tally: StreamTally): void {
   sum.electing += tally.electing;
   sum.leaderless += tally.leaderless;
   sum.underReplicated += tally.underReplicated;
+  sum.damaged += tally.damaged;
   sum.consumers += tally.consumers;
   sum.unreadConsumers += tally.unreadConsumers;
   sum.omittedConsumers += tally.omittedConsumers;
@@ -154,7 +158,8 @@ function count(rows: StreamsByKey): StreamTally {
 
 function countHealth(sum: Sum, stream: StreamModel): void {
   // A full stream counts through its finding, which may be intended.
-  sum.marks.add(stream.intake === 'full' && stream.mark === 'warn' ? conditionMark[stream.health] : stream.mark);
+  sum.marks.add(stream.intake === 'full' ? conditionMark[conditionOf({ ...stream, intake: 'open' })] : stream.mark);
+  if (stream.replicas.some(lacksMessages)) sum.damaged += 1;
   if (stream.health === 'unreachable') sum.unreachable.push(stream);
   if (stream.intake === 'stalled') sum.stalled.push(stream);
   if (stream.health === 'unknown') sum.unknown += 1;

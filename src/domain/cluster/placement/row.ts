@@ -21,7 +21,7 @@ export interface PlacementRow {
   readonly survival: FaultTolerance;
   /** The server that claims leadership. */
   readonly leader: ServerName | null;
-  /** Total bytes across replicas, using last known values for unresponsive ones; `null` if none has reported. */
+  /** Total bytes across replicas, using last known values for unresponsive ones; `null` if none has reported, or one cannot be asked. */
   readonly bytes: Count | null;
   /** The natural sort key by account and name: `n2` before `n10`. */
   readonly order: string;
@@ -64,6 +64,7 @@ function faultToleranceOf({ health, spare }: StreamModel): FaultTolerance {
 }
 
 function bytesOf(cells: readonly PlacementCell[]): Count | null {
+  if (cells.some(({ replica }) => replica?.byLeader)) return null;
   return cells.reduce<Count | null>((sum, { replica }) => {
     const own = (replica && replicaBytes(replica)) ?? undefined;
     return own === undefined ? sum : add(sum ?? 0, own);

@@ -13,8 +13,8 @@ export interface ColumnTotals {
   readonly copies: number | null;
   /** Streams that it claims to lead; `null` unless it responds. */
   readonly leaders: number | null;
-  /** The total size of the replicas. */
-  readonly bytes: Count;
+  /** The total size of the replicas; `null` if one of them cannot be asked. */
+  readonly bytes: Count | null;
   /** Replicated streams and consumers, including the meta group, as the server reports them. */
   readonly haAssets: number | null;
   /** Storage bytes reserved by accounts and streams, as the server reports them. */
@@ -29,12 +29,12 @@ export const streamMeasures: readonly Measure[] = ['copies', 'leaders', 'bytes']
 /** Each server's replicas, leaders and bytes for a set of rows. */
 export type Holdings = ReadonlyMap<
   ServerName,
-  { readonly copies: number; readonly leaders: number; readonly bytes: Count }
+  { readonly copies: number; readonly leaders: number; readonly bytes: Count | null }
 >;
 
 /** Takes a few ms for 10,000 streams, and depends only on the rows. */
 export function holdingsOf(rows: readonly PlacementRow[]): Holdings {
-  const sums = new Map<ServerName, { copies: number; leaders: number; bytes: Count }>();
+  const sums = new Map<ServerName, { copies: number; leaders: number; bytes: Count | null }>();
   const sumOf = (server: ServerName) => {
     const known = sums.get(server) ?? { ...nothing };
     sums.set(server, known);
@@ -44,7 +44,8 @@ export function holdingsOf(rows: readonly PlacementRow[]): Holdings {
     for (const { server, replica } of cells) {
       const sum = sumOf(server);
       sum.copies += 1;
-      if (replica) sum.bytes = add(sum.bytes, replicaBytes(replica) ?? 0);
+      if (replica?.byLeader) sum.bytes = null;
+      else if (replica && sum.bytes !== null) sum.bytes = add(sum.bytes, replicaBytes(replica) ?? 0);
     }
     if (leader !== null) sumOf(leader).leaders += 1;
   }

@@ -3,6 +3,7 @@ import type { StreamKey } from '#domain/base/ids.ts';
 import { localMs } from '#domain/base/time.ts';
 import type { ClusterFacts } from '#domain/cluster/facts/facts.ts';
 import type { ClusterModel, ReplicaModel, StreamModel } from '#domain/cluster/model/cluster-model.ts';
+import { lacksMessages } from '#domain/cluster/model/marks.ts';
 import type { RaftLog, RaftLogLane, RaftLogSource } from './raft-log.ts';
 import { predatesRaftz, supportsRaftz } from './raftz-support.ts';
 import { entriesBehind, messagesBehind, writeRate, type FollowerReports, type LeaderReports } from './replica-lag.ts';
@@ -57,6 +58,7 @@ function laneOf(
     role,
     presence,
     mark,
+    ...(lacksMessages(replica) && { lacksMessages: true as const }),
     raft: raft && raftPosition(raft),
     state: store?.detail.state ?? replica.state,
     asOf: store?.stamp.at ?? replica.asOf,

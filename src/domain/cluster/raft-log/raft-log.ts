@@ -40,6 +40,8 @@ export interface RaftLogLane {
   readonly role: ReplicaModel['role'];
   readonly presence: Presence;
   readonly mark: HealthMark;
+  /** It has reached the leader's position, and yet lacks messages. */
+  readonly lacksMessages?: true;
   /** From the replica's own RAFTZ; the last known value if it is not responding. */
   readonly raft: RaftPosition | null;
   readonly entries: EntriesBehind;

@@ -144,9 +144,9 @@ function backlogOf({ config, consumers }: StreamModel, sampled: number | undefin
 
 const emptySums = (): Sums => ({ rate: 0, storage: 0, unprocessed: 0, isBlind: true });
 
-/** All replicas count, as they do against an account's limit. */
-function storageOf({ replicas }: StreamModel): number {
-  return replicas.reduce((sum, replica) => sum + approximate(replicaBytes(replica) ?? 0), 0);
+/** All replicas count, as they do against an account's limit. For that sum, one that cannot be asked counts as its leader. */
+function storageOf({ replicas, state }: StreamModel): number {
+  return replicas.reduce((sum, one) => sum + approximate((one.byLeader ? state?.bytes : replicaBytes(one)) ?? 0), 0);
 }
 
 /** A server's totals and load are polled every few seconds, and in a hidden tab twice a minute (ms). */

@@ -1,5 +1,6 @@
 import { approximate } from '#domain/base/count.ts';
 import type { LagBoard, LagRow } from '#domain/cluster/lag/lag-model.ts';
+import { lacksMessages } from '#domain/cluster/model/marks.ts';
 import { useLagBoard } from '#state/cluster/use-lag.ts';
 import { NameScope } from '#ui/names/name-scope.tsx';
 import { useTranslation, type Translate } from '#ui/translate.ts';
@@ -49,13 +50,16 @@ export function LagPage({ cluster: { summary }, headline }: WallPageProps) {
   );
 }
 
-function sentenceOf(t: Translate, { behind, unknown, replicaCount }: LagBoard): string {
+function sentenceOf(t: Translate, { behind, damaged, unknown, replicaCount }: LagBoard): string {
+  if (damaged > 0) return t('lag:servers.damaged', { count: damaged });
   if (behind > 0) return t('wall:lag.behind', { count: behind, of: replicaCount });
   if (unknown > 0) return t('lag:board.noneKnown');
   return replicaCount === 0 ? t('lag:board.noReplicated') : t('lag:board.inSync', { count: replicaCount });
 }
 
-function lagText(t: Translate, { store, log, mark }: LagRow): string {
+function lagText(t: Translate, row: LagRow): string {
+  const { store, log, mark } = row;
+  if (lacksMessages(row)) return t('model:store.damaged');
   if (store.kind === 'behind') return t('lag:messages.exact', { count: store.messages });
   if (store.kind === 'atMost') return t('wall:lag.atMost', { count: store.messages });
   if (log.kind === 'behind' && log.lasting) return t('lag:entries.exact', { count: log.entries });

@@ -118,6 +118,8 @@ export default {
     noReplicated: 'No stream has more than one replica.',
     inSync_one: '{{count}} replica is in sync.',
     inSync_other: 'All {{count}} replicas are in sync.',
+    damaged_one: '{{count}} replica lacks messages: {{stream}} on {{server}}.',
+    damaged_other: '{{count}} replicas lack messages, among them {{stream}} on {{server}}.',
     behind_one: '{{count}} of {{of}} replicas is behind: {{stream}} on {{server}}.',
     behind_other: '{{count}} of {{of}} replicas are behind. Furthest behind: {{stream}} on {{server}}.',
     noneKnown: 'No replica is known to be behind.',

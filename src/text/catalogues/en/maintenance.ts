@@ -155,7 +155,7 @@ export default {
     leaders: 'Stream leaders on {{server}}',
   },
   whole: {
-    done: 'All meta group peers are responding, and every stream has all its replicas in sync.',
+    done: 'All meta group peers are responding, and no replica is missing or behind.',
   },
   health: {
     healthy_one: '{{count}} server reported healthy as of {{age}} ago.',

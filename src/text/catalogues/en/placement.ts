@@ -13,6 +13,7 @@ export default {
     electing: '{{count}} electing',
     full: '{{count}} full',
     reduced: '{{count}} degraded',
+    damaged: '{{count}} damaged',
     stalled: '{{count}} stalled',
     catchingUp: '{{count}} catching up',
     sealed: '{{count}} sealed',

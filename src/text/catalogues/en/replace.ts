@@ -5,6 +5,7 @@ export default {
   title: 'Replace {{server}}',
   verdict: {
     unknown: 'State unknown',
+    noSuchServer: 'No server is named {{server}}',
     noMetaLeader: 'Waiting for a meta leader',
     needsServer: 'Start {{server}} again, or add a server',
     away: 'Start {{server}} again, or remove it',
@@ -14,6 +15,7 @@ export default {
   },
   noMetaLeader:
     'No server can join or be removed without a meta leader. An election takes seconds. If the meta group has lost quorum, follow the guide of that incident first.',
+  noSuchServer: 'No meta group lists it, and Conclave has no record of it. Check the name.',
   returns: {
     title: 'If it returns under its name',
     withDisk: 'With its disk, on any host: start it. It catches up, and loses only what it alone held in memory.',

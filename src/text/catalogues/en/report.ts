@@ -104,10 +104,11 @@ export default {
         'Give the clients the CA certificate, and add a tls block to each of these listeners.\nOn the client port, allow_non_tls admits clients that have not switched yet. Remove it afterwards.\nPlan the change of routes and gateways: servers with and without TLS cannot connect to each other.',
     },
     criticalServer: {
-      title: 'A missing route or a damaged replica leaves no server to spare',
+      title: 'A stream or the meta group has no server to spare',
       evidence: 'Without one of these servers, a group has no quorum of intact peers that reach each other.',
       risk: 'A restart or a crash of that server stops the group, or leaves it too few intact replicas.',
-      steps: 'Restore the route or rebuild the replica before you stop a server. Incidents has the guide.',
+      steps:
+        'Open Failure impact to see what stops with each server.\nGive R2 streams a third replica. Bring back a missing server, restore a missing route or rebuild a damaged replica before you stop another server.',
     },
     fewServers: {
       title: 'JetStream does not survive the loss of one server',
@@ -122,6 +123,13 @@ export default {
       risk: 'While that place is down or cut off, no stream or consumer can be created, changed or moved anywhere. Streams that keep their own quorum continue to work.',
       steps:
         'Open Failure impact to see what each cluster and zone takes with it.\nSpread the JetStream servers over at least three places, with fewer than half of them in each. With only two places, give each its own JetStream domain, and join them as leaf nodes.',
+    },
+    streamsInOnePlace: {
+      title: 'Replicated streams do not tolerate losing one cluster or zone',
+      evidence: 'Without the cluster or zone of these servers, replicated streams lose their quorum.',
+      risk: 'While that place is down or cut off, these streams take no writes.',
+      steps:
+        'Open Failure impact to see which streams stop with each cluster and zone.\nMove their replicas to three zones, and set unique_tag so that new streams are spread too. A stream cannot span clusters, so mirror it in another one.',
     },
     spaceInName: {
       title: 'A name contains a space',

@@ -103,6 +103,8 @@ export default {
   lead: {
     healthy: 'R{{replicas}}, leader {{leader}}. All replicas are in sync.',
     differing: 'R{{replicas}}, leader {{leader}}. The replicas differed when they were last verified.',
+    damaged: 'R{{replicas}}, leader {{leader}}. {{cause}}',
+    disagreeing: 'R{{replicas}}, leader {{leader}}. The replicas do not agree.',
     single: 'Single replica on {{leader}}. The stream is unavailable if that server goes down.',
     catchingUp: 'R{{replicas}}, leader {{leader}}. A replica is catching up.',
     reduced: 'R{{replicas}}, leader {{leader}}. {{cause}} The stream still accepts writes.',
@@ -126,6 +128,8 @@ export default {
     leaving_other: '{{servers}} are shutting down.',
     cutOff_one: '{{servers}} has no contact with the leader.',
     cutOff_other: '{{servers}} have no contact with the leader.',
+    damaged_one: 'The replica on {{servers}} lacks messages.',
+    damaged_other: 'The replicas on {{servers}} lack messages.',
     unplaced_one: '{{count}} replica has no server.',
     unplaced_other: '{{count}} replicas have no server.',
   },

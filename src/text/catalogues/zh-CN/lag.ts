@@ -94,6 +94,7 @@ export default {
     asOf: '更新时间',
     noReplicated: '没有多副本的流。',
     inSync_other: '{{count}} 个副本均已同步。',
+    damaged_other: '{{count}} 个副本缺少消息，包括 {{server}} 上的 {{stream}}。',
     behind_other: '{{of}} 个副本中有 {{count}} 个滞后，最严重的是 {{server}} 上的 {{stream}}。',
     noneKnown: '未发现滞后的副本。',
     unknown_other: '{{count}} 个副本的滞后未知。',

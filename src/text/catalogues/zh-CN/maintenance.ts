@@ -141,7 +141,7 @@ export default {
     leaders: '{{server}} 上的流领导者',
   },
   whole: {
-    done: '元数据组的所有对等节点均有响应，每个流的副本齐全且已同步。',
+    done: '元数据组的所有对等节点均有响应，没有副本缺失或落后。',
   },
   health: {
     healthy_other: '截至 {{age}}前，{{count}} 台服务器报告健康。',

@@ -4,6 +4,7 @@ export default {
     healthy: '健康',
     catchingUp: '追赶中',
     reduced: '降级',
+    damaged: '已损坏',
     electing: '选举中',
     leaderless: '无领导者',
     full: '已满',
@@ -64,6 +65,7 @@ export default {
   store: {
     leader_other: '{{count}} 条消息',
     complete: '已同步',
+    damaged: '缺少消息',
     behind_other: '滞后 {{count}} 条消息',
     catchUp: '{{share}}，剩余 {{left}}',
     atMost_other: '最多滞后 {{count}} 条消息（最近报告于 {{time}}）',

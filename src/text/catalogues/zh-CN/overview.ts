@@ -54,6 +54,8 @@ export default {
     warnings_other: '{{count}} 个预警。',
     setAside_other: '{{count}} 个问题已静默或已接受。',
     underReplicated_other: '{{count}} 个流副本不足。',
+    damaged_other: '{{count}} 个流有副本缺少消息。',
+    noAccount: '没有服务器报告账户 {{account}} 的 JetStream。请检查账户名称。',
     full_other: '{{count}} 个流已满并拒绝消息，其中包括 {{stream}}。',
     stalled_other: '{{count}} 个流收不到上游的消息，其中包括 {{stream}}。',
     detailsOfStreams: '详情请查看“流”页面。',

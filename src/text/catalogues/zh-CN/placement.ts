@@ -10,6 +10,7 @@ export default {
     electing: '{{count}} 个选举中',
     full: '{{count}} 个已满',
     reduced: '{{count}} 个降级',
+    damaged: '{{count}} 个已损坏',
     stalled: '{{count}} 个停滞',
     catchingUp: '{{count}} 个追赶中',
     sealed: '{{count}} 个已封存',

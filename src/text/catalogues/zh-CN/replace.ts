@@ -4,6 +4,7 @@ export default {
   title: '替换 {{server}}',
   verdict: {
     unknown: '状态未知',
+    noSuchServer: '没有名为 {{server}} 的服务器',
     noMetaLeader: '正在等待元数据组领导者',
     needsServer: '重新启动 {{server}}，或添加一台服务器',
     away: '重新启动 {{server}}，或将其移除',
@@ -13,6 +14,7 @@ export default {
   },
   noMetaLeader:
     '没有领导者时，无法加入或移除服务器。选举需要几秒钟。若元数据组已失去法定人数，请先按该故障的指南处理。',
+  noSuchServer: '没有元数据组列出它，Conclave 也没有它的记录。请检查名称。',
   returns: {
     title: '若它以原名称恢复',
     withDisk: '磁盘完好：可在任意主机上直接启动。它会自行追赶，仅丢失只存于其内存中的数据。',

@@ -99,6 +99,8 @@ export default {
   lead: {
     healthy: 'R{{replicas}}，领导者 {{leader}}。所有副本均已同步。',
     differing: 'R{{replicas}}，领导者 {{leader}}。上次校验时副本不一致。',
+    damaged: 'R{{replicas}}，领导者 {{leader}}。{{cause}}',
+    disagreeing: 'R{{replicas}}，领导者 {{leader}}。各副本不一致。',
     single: '单副本，位于 {{leader}}。该服务器停机时，此流将不可用。',
     catchingUp: 'R{{replicas}}，领导者 {{leader}}。有副本正在追赶。',
     reduced: 'R{{replicas}}，领导者 {{leader}}。{{cause}}此流仍可写入。',
@@ -118,6 +120,7 @@ export default {
     down_other: '{{servers}} 无响应。',
     leaving_other: '{{servers}} 即将关闭。',
     cutOff_other: '{{servers}} 与领导者失去联系。',
+    damaged_other: '{{servers}} 上的副本缺少消息。',
     unplaced_other: '{{count}} 个副本未分配到服务器。',
   },
   spare: { title: '容错能力', none: '无', servers_other: '{{count}} 台服务器' },

@@ -4,6 +4,10 @@ import { accountId } from '#domain/base/ids.ts';
 import { tenantFacts } from '#domain/cluster/facts/tenant-facts.ts';
 import { emptyInventory } from '#domain/cluster/inventory/inventory.ts';
 import { assemble } from '#domain/cluster/assembly/assemble.ts';
+import { replicaBytes } from '#domain/cluster/model/replica-size.ts';
+import { streamCells } from '#domain/cluster/placement/cell.ts';
+import type { PlacementRow } from '#domain/cluster/placement/row.ts';
+import { holdingsOf } from '#domain/cluster/placement/totals.ts';
 
 const r3 = ledBy('n2', { n1: {}, n3: {} });
 const codes = ({ findings }: ListedReplay) => findings.map(({ code }) => code).sort();
@@ -183,4 +187,11 @@ it('takes a consumer that the pages of a list have missed for unknown, and not f
     ['C,B', 0],
     ['C', 0],
   ]);
+});
+
+it('does not give a follower its leader’s size', () => {
+  const stream = healthy().stream('S')!;
+  expect(stream.replicas.map(replicaBytes)).toEqual([null, stream.state?.bytes, null]);
+  const sizes = holdingsOf([{ cells: streamCells(stream, new Set()), leader: null } as PlacementRow]);
+  expect([...sizes.values()].map(({ bytes }) => bytes)).toEqual([null, stream.state?.bytes, null]);
 });

@@ -60,7 +60,7 @@ export function listedStreamRow(context: AssemblyContext, input: ListedStreamInp
     health,
     offline: stream.missing?.offline ?? null,
     intake,
-    mark: conditionMark[conditionOf({ health, intake })],
+    mark: conditionMark[conditionOf({ health, intake, replicas })],
     cluster: detail?.group?.cluster ?? null,
     configuredReplicas: configured,
     config,
@@ -116,7 +116,7 @@ function consumersOf({ report, consumers, askedAt }: ListedStream, leadership: L
 function withStore(replica: ReplicaModel, stream: ListedStream, state: StreamState | null): ReplicaModel {
   const { store, role, log, presence, contact } = replica;
   if (store.kind === 'leader' || role === 'single') return { ...replica, state };
-  const told = { ...replica, byLeader: { bytes: state?.bytes ?? null } };
+  const told = { ...replica, byLeader: true as const };
   if (log.kind === 'even') return { ...told, store: { kind: 'complete' } };
   if (log.kind !== 'behind') return told;
   if (approximate(log.entries) <= maxInFlight(stream)) {

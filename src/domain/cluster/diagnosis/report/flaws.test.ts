@@ -32,3 +32,17 @@ it.each([
 ])('judges the meta group of %s', (_, servers, flaws) => {
   expect(redundancyOf(servers)).toEqual(flaws);
 });
+
+it.each([
+  ['in three zones', ['n1', 'n3', 'n5'], []],
+  ['with two replicas in one zone', ['n1', 'n3', 'n4'], ['streamsInOnePlace n3,n4']],
+  ['with two replicas', ['n1', 'n3'], ['criticalServer n1,n3', 'streamsInOnePlace n1,n2,n3,n4']],
+  ['with one replica, which has an item of its own', ['n1'], []],
+])('judges a stream %s as Failure impact does', (_, on, expected) => {
+  const cluster = inZones('a a b b c').reduce((built, spec, at) => built.withServer(`n${at + 1}`, spec), aCluster());
+  const model = modelOf(cluster.withStream('S', on, { config: true }).poll(0), 100);
+  const flaws = flawsOf('redundancy', sourcesOf(model, emptyFacts()), null);
+  expect(flaws.map(({ code, servers }) => `${code} ${servers.join()}`)).toEqual(expected);
+  const { survives, zones } = model.summary.resilience;
+  expect(survives > 0 && zones.every(({ stopping }) => stopping.length === 0)).toBe(expected.length === 0);
+});

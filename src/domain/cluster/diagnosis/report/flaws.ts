@@ -1,9 +1,8 @@
 import { compareNames } from '#lib/compare-names.ts';
 import type { ServerName } from '#domain/base/ids.ts';
 import type { ListenerFacts, VarzReply } from '#domain/replies/servers.ts';
-import { failureGroups } from '#domain/cluster/model/failure-groups.ts';
 import { metaFailureGroups } from '#domain/cluster/model/resilience.ts';
-import { criticalVoters, stopsWithout } from '#domain/cluster/model/usable-votes.ts';
+import { stopsWithout } from '#domain/cluster/model/usable-votes.ts';
 import { zoneKinds } from '#domain/cluster/model/zones.ts';
 import type { Severity } from '#domain/cluster/diagnosis/finding.ts';
 import type { RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
@@ -18,6 +17,7 @@ export interface SetupFlaw {
     | 'fewServers'
     | 'criticalServer'
     | 'metaInOnePlace'
+    | 'streamsInOnePlace'
     | 'spaceInName';
   readonly severity: Severity;
   readonly servers: readonly ServerName[];
@@ -59,11 +59,15 @@ export function flawsOf(
       ...model.summary.alone,
       ...small.flatMap(({ peers }) => peers.flatMap(({ server }) => server ?? [])),
     ];
-    const critical = criticalThroughFlaws(model);
+    const { nextLoss, metaNextLoss } = model.summary;
+    const critical = [...new Set([...nextLoss.map(({ server }) => server), ...metaNextLoss])]
+      .filter((server) => !servers.includes(server))
+      .sort(compareNames);
     return [
       ...(servers.length === 0 ? [] : [{ code: 'fewServers', severity: 'P3', servers } as const]),
       ...(critical.length === 0 ? [] : [{ code: 'criticalServer', severity: 'P2', servers: critical } as const]),
       ...metaInOnePlace(model),
+      ...streamsInOnePlace(model),
     ];
   }
   if (id !== 'names') return [];
@@ -75,10 +79,14 @@ export function flawsOf(
     : [{ code: 'spaceInName', severity: 'P3', servers: [...new Set(spaced.map(({ name }) => name))] }];
 }
 
-/** The servers that a group cannot spare, because a route is missing or a replica is damaged. */
-function criticalThroughFlaws({ metas, servers, streams }: RuleSources['model']): readonly ServerName[] {
-  const groups = [...metaFailureGroups([...metas.values()], [...servers.values()]), ...failureGroups(streams)];
-  return [...new Set(groups.filter(({ flaws }) => flaws !== undefined).flatMap(criticalVoters))].sort(compareNames);
+/** The clusters and zones without which *Failure impact* shows a replicated stream stopping. */
+function streamsInOnePlace({ summary, servers }: RuleSources['model']): readonly SetupFlaw[] {
+  const stopping = summary.resilience.zones.flatMap((kind) => kind.stopping).filter(({ streams }) => streams > 0);
+  const found = zoneKinds([...servers.values()])
+    .flatMap(({ zones }) => zones)
+    .filter((zone) => stopping.some(({ name }) => name === zone.name));
+  const named = [...new Set(found.flatMap((zone) => zone.servers))].sort(compareNames);
+  return named.length === 0 ? [] : [{ code: 'streamsInOnePlace', severity: 'advice', servers: named }];
 }
 
 /** The clusters and zones that a meta group cannot spare, although it reaches beyond them. */

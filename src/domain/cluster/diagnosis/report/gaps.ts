@@ -46,8 +46,9 @@ export const gapIn: Readonly<Record<ItemSource, (sources: GapSources) => Readine
   },
   links: ({ links }) => links() === null && 'notRead',
   signIns: ({ level, refusedSignIns }) => (level !== 'system' || refusedSignIns() === null) && 'needsSystemUser',
-  streams: ({ model: { summary, streams } }) =>
+  streams: ({ model: { summary, streams, accounts } }) =>
     (summary.reading !== null ||
+      [...accounts.values()].some(({ isUnreported }) => isUnreported) ||
       summary.unseenAccounts.length > 0 ||
       summary.listing?.isListed === false ||
       [...streams.values()].some(({ config, group }) => config === null || group.leadership.kind !== 'led')) &&

@@ -62,7 +62,7 @@ export const readinessItems = [
     ],
   }),
   item('health', { sources: ['servers', 'health'], codes: ['serverUnhealthy'] }),
-  item('redundancy', { sources: ['servers'], codes: [] }),
+  item('redundancy', { sources: ['servers', 'streams'], codes: [] }),
   item('versions', {
     sources: ['servers'],
     codes: [
