@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import type { Incident } from '#domain/cluster/diagnosis/incident.ts';
 import { goTo } from '#e2e/support/console.ts';
 import { openDemo, openPanel, test, verdictOf } from '#e2e/support/demo.ts';
-import { isProblem, watchDemo } from './watch-demo.ts';
+import { isProblem, watchDemo } from '#e2e/support/watch-demo.ts';
 
 /** The tour kills a server. `within` is what the panel promises for the incident and for its end, in seconds. */
 const faults = [
