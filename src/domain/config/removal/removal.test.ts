@@ -35,11 +35,14 @@ const listed = (...consumers: ConsumerInterest[]): Known => ({ consumers, consum
 
 it('a lower max_bytes removes about as many messages as its excess holds at their average size', () => {
   const edit = { before: streamConfig({}), after: streamConfig({ maxBytes: 22_200 }), versions: [] };
-  const removal = removalOf({ kind: 'streamUpdate', ...edit } as ContentChange, {
-    ...stored,
-    messages: 600,
-    bytes: 60_000,
-  });
+  const removal = removalOf(
+    { kind: 'streamUpdate', ...edit },
+    {
+      ...stored,
+      messages: 600,
+      bytes: 60_000,
+    },
+  );
   expect(removal).toEqual({ atLeast: 1, atMost: 600, likely: 378 });
 });
 
