@@ -59,6 +59,9 @@ export class ConsumerLedger {
   /** The latest delivery or in-progress ack, or a later time. */
   #deliveredAt: LocalMs;
   #unheld: Bounds;
+  /** Since the ack floor last moved. */
+  #deliveries = 0;
+  #messages = 0;
   #course: Course;
 
   /** `previous`: the ledger that this one cannot continue. */
@@ -111,7 +114,7 @@ export class ConsumerLedger {
     this.lost = extendSpell(this.lost, { since, lastAt, count: lost, setting: this.#setting });
     this.givenUp = extendSpell(this.givenUp, { since, lastAt, count: givenUp, setting: null });
     this.overtaken = extendSpell(this.overtaken, { since, lastAt, count: overtaken, setting });
-    this.repeats = givenUp > 0 ? null : advanceRepeats(this.repeats, before, now, delivered.most);
+    this.#countRepeats(before, now, delivered.most, givenUp > 0);
     if (!hasSameLeader(before, now)) this.electedAt = now.stamp.at;
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
     if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > 2 * delivered.most)
@@ -171,6 +174,22 @@ export class ConsumerLedger {
       unheld: this.#unheld,
       ahead: this.ahead,
     };
+  }
+
+  /** `messages`: the most first deliveries between the readings. */
+  #countRepeats(before: ConsumerReading, now: ConsumerReading, messages: number, hasGivenUp: boolean): void {
+    this.#deliveries += deliveriesBetween(before, now);
+    this.#messages += messages;
+    // A message that keeps failing holds the ack floor, and is another trouble.
+    if (!hasGivenUp && (this.#messages === 0 || now.row.ackFloor.streamSeq <= before.row.ackFloor.streamSeq)) return;
+    const step = {
+      since: before.stamp.at,
+      lastAt: now.stamp.at,
+      deliveries: this.#deliveries,
+      messages: this.#messages,
+    };
+    this.repeats = hasGivenUp ? null : advanceRepeats(this.repeats, step);
+    this.#deliveries = this.#messages = 0;
   }
 
   /** A restart empties a stream that is in the memory of one server. The loss has a finding of its own. */

@@ -17,7 +17,8 @@ export function mayBeOnDisk({ servers, now }: ClusterModel, watched: WatchedStre
     const isCut = (server.health?.count ?? 0) > (server.health?.errors.length ?? 0);
     return errors.length > 0 && (isCut || !holders.some(isChecked));
   };
-  const isUnsure = watched.onDiskAt !== undefined && !holders.every(isChecked);
-  if (isUnsure || [...servers.values()].some(mayHaveIt)) watched.onDiskAt = now;
+  const keepers = [...servers.values()].filter(mayHaveIt).map((server) => server.name);
+  if (keepers.length > 0) watched.keepers = keepers;
+  if (keepers.length > 0 || watched.keepers?.every(isChecked) === false) watched.onDiskAt = now;
   return watched.onDiskAt !== undefined && now - watched.onDiskAt < timeToReturn;
 }

@@ -19,6 +19,8 @@ export interface WatchedStream {
   doubt: Doubt | null;
   /** When a server was last known to have its files without running it, or might still have. */
   onDiskAt?: LocalMs | undefined;
+  /** The servers that had them then. */
+  keepers?: readonly ServerName[] | undefined;
   /** Set for a stream in the memory of one server. Of its messages, only these count: a consumer has yet to get them. */
   unread?: number | undefined;
 }
@@ -53,7 +55,7 @@ export function advance(
 ): void {
   if (removedFrom(held.state) > removedFrom(watched.held.state)) watched.removedAt = held.lastSeen;
   watched.held = held;
-  watched.onDiskAt = undefined;
+  watched.onDiskAt = watched.keepers = undefined;
   watched.unread = unread;
   if (watched.reporter?.id !== reporter.id) watched.reporter = reporter;
 }

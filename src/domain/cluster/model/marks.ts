@@ -1,6 +1,7 @@
 import type { LocalMs } from '#domain/base/time.ts';
 import type { PeerFacts } from '#domain/replies/raft.ts';
 import { contactStatus, type ContactStatus, type LogStatus } from '#domain/cluster/raft/replica-status.ts';
+import { isEmptyReplica } from '#domain/cluster/raft/store-status.ts';
 import type { HealthMark, Presence, ReplicaModel } from './cluster-model.ts';
 
 /**
@@ -34,7 +35,7 @@ export function contactOf(presence: Presence, row: PeerFacts | null, reportedAt:
 
 /** It is damaged, and no lag shows that. One that is behind is described by its lag. */
 export function lacksMessages({ isDamaged, store }: Pick<ReplicaModel, 'isDamaged' | 'store'>): boolean {
-  return isDamaged === true && (store.kind === 'leader' || store.kind === 'complete');
+  return isDamaged === true && (store.kind === 'leader' || store.kind === 'complete' || isEmptyReplica(store));
 }
 
 /** A replica's own mark is about its part in the group, which a damaged one still plays. */

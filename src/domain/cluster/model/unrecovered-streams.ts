@@ -13,7 +13,7 @@ export function isUnrecovered(error: HealthError): error is StreamError {
   return account !== null && stream !== null && consumer === null && text.endsWith('could not be recovered');
 }
 
-/** Of very many, only the first. */
+/** Of very many, only the first. A name that begins with a dot is the folder of a stream that is being deleted. */
 export function unrecoveredOn({ health }: ServerModel): readonly StreamError[] {
-  return health?.errors.filter(isUnrecovered) ?? [];
+  return health?.errors.filter(isUnrecovered).filter(({ stream }) => !stream.startsWith('.')) ?? [];
 }

@@ -376,6 +376,14 @@ describe('a server that has the files of a stream and does not run it', () => {
     expect(await run.keep(checked(gone), 100_000)).toEqual(['streamsDropped 100']);
   });
 
+  it('is not one that is deleting a stream', async () => {
+    const run = new Run();
+    await run.keep(checked(gone, { ...error, stream: streamName('.ORDERS.xyz') }), 20_000);
+    const { model, facts } = run.replay;
+    const results = streamUnrecovered({ ...sourcesOf(model, facts), isRaised: () => false, ruleErrors: [] });
+    expect(results.filter(({ kind }) => kind === 'bad')).toEqual([]);
+  });
+
   it('is told to put its cluster block back', async () => {
     const run = new Run();
     await run.keep(holding(withOrders), 20_000);

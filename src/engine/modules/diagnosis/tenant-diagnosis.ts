@@ -7,7 +7,7 @@ import { advanceIncidents, type Incidents } from '#domain/cluster/diagnosis/inci
 import { justFull } from '#domain/cluster/diagnosis/just-full.ts';
 import { Rechecks } from '#domain/cluster/diagnosis/rechecks.ts';
 import { accountOfSubject } from '#domain/cluster/diagnosis/finding-record.ts';
-import { workCodes } from '#domain/cluster/diagnosis/work/codes.ts';
+import type { FindingCode } from '#domain/cluster/diagnosis/codes.ts';
 import type { ReadinessInput } from '#domain/cluster/diagnosis/report/readiness.ts';
 import type { FailureAdvisory, RuleSources } from '#domain/cluster/diagnosis/rule-input.ts';
 import { createTenantRules } from '#domain/cluster/diagnosis/tenant-rules.ts';
@@ -24,6 +24,20 @@ const failuresIn = groupedOnce(
   (all: readonly FailureAdvisory[]) => all,
   ({ consumer }) => streamPlace(consumerPlace(consumer).stream).account,
 );
+
+/** Their evidence is of their subjects alone. That of a mirror or source is also of its upstream, in any account. */
+const ofOneAccount: readonly FindingCode[] = [
+  'streamFull',
+  'streamNearlyFull',
+  'streamThreshold',
+  'workQueueNoConsumer',
+  'consumerStalled',
+  'consumerUnbound',
+  'consumerNoPulls',
+  'consumerNotDelivering',
+  'consumerPaused',
+  'consumerThreshold',
+];
 
 /** The incidents of one account. They have no triage: the provider's decisions are its own. */
 export class TenantDiagnosis {
@@ -94,11 +108,11 @@ export class TenantDiagnosis {
     this.problems = keepIdentity(this.problems, { ...counted, ...justFull(model, this.#diagnosis, new Map()) });
   }
 
-  /** Only the findings about streams' and consumers' work, whose evidence is of one account. */
+  /** What the previous run left open, as far as it is the account's own. */
   #takeAwaited(): void {
     const own = this.whole.rechecks.awaited.filter(
       ({ code, subjects }) =>
-        workCodes.some((one) => one === code) && subjects.every((one) => accountOfSubject(one) === this.tenant.account),
+        ofOneAccount.includes(code) && subjects.every((one) => accountOfSubject(one) === this.tenant.account),
     );
     if (own.length > 0) this.#rechecks.restore(own.map((one) => ({ ...one, causedBy: [] })));
   }

@@ -16,6 +16,8 @@ import { eachConsumer, groupId } from './row-rule.ts';
 interface Flow {
   readonly progress: Progress;
   readonly backlog: Growth | undefined;
+  /** Its progress goes on from that of the service's previous run. */
+  readonly isResumed: boolean;
 }
 
 type FlowCase = Case<ConsumerModel, Flow>;
@@ -40,12 +42,13 @@ export function consumerFlow(): FindingRule {
     const pending = approximate(row.pending ?? 0);
     if (pending === 0 && row.ackPending === 0) return repeating(one);
     if (row.config === null || isMqttSession(row.config) || isLeftOver(row, stamp.time)) return null;
-    const progress = advanceProgress(beforeRestart(one) ?? earlier?.progress, row, stamp.at);
+    const resumed = earlier?.isResumed === true ? undefined : beforeRestart(one);
+    const progress = advanceProgress(resumed ?? earlier?.progress, row, stamp.at);
     const backlog =
       row.paused || pending < one.threshold('backlog-growth-warn') / 10
         ? undefined
         : advanceGrowth(earlier?.backlog, stamp.at, pending, one.threshold('growth-window'));
-    one.kept = { progress, backlog };
+    one.kept = { progress, backlog, isResumed: resumed !== undefined || earlier?.isResumed === true };
     if (row.paused) return pending === 0 ? null : paused(one);
     return (
       unbound(one, progress) ??
@@ -67,7 +70,10 @@ function beforeRestart({ sources: { earlierSpell }, row, stamp, raised }: FlowCa
   if (earlierSpell === undefined || raised !== null) return undefined;
   for (const code of standstills) {
     const spell = code === 'consumerBehind' ? undefined : earlierSpell(code, row.key);
-    if (spell) return { ...stillSince(spell.from, row, stamp), repeats: spell.severity === 'P2' ? Infinity : 1 };
+    const progress = spell && stillSince(spell.from, row, stamp);
+    // An ack since then has ended that standstill.
+    if (spell && progress?.ackedAt === spell.from)
+      return { ...progress, repeats: spell.severity === 'P2' ? Infinity : 1 };
   }
   return undefined;
 }

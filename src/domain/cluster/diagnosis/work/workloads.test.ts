@@ -250,6 +250,14 @@ describe('jobs that are all acknowledged in the end', () => {
     expect(await textOf(watch, 'consumerRedelivering')).toMatch(/Its ack_wait is 20\sms\.$/);
   });
 
+  it('are repeated work if each takes longer than a poll', () => {
+    const slow = new SimulatedStream(queue, { ackWait: 15_000 }).running((one, second) => {
+      if (second % 20 === 0) one.publish().nak(one.fetch());
+      if (second % 20 === 15) one.ack(one.fetch());
+    });
+    expect(raisedBy(slow, 8 * minute)).toEqual(['P3 consumerRedelivering']);
+  });
+
   it.each([
     ['every other one is tried again', (second: number) => 1 + (second % 2)],
     ['they fail for a minute', (second: number) => (second < 60 ? 5 : 1)],
