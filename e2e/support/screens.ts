@@ -9,6 +9,7 @@ export const screens: readonly (readonly [path: string, selector: string])[] = [
   ['access', testId('access-row')],
   ['activity', 'h1:has-text("Activity")'],
   ['lag', testId('lag-sentence')],
+  ['search', 'h1:has-text("Search messages")'],
   ['streaming', 'h1:has-text("NATS Streaming")'],
   ['servers/n1/take-out', testId('check-step')],
   ['servers/n1/replace', testId('add-server')],

@@ -16,7 +16,7 @@ it.each([
   [['a.b', 'a.c'], ['x'], ['a.b', 'a.c'], ['b', 'both']],
   [['a.b'], ['a.*'], [], []],
 ])('from %j to %j gives up %j, and leaves %j with nothing', (before, after, dropped, starved) => {
-  expect(narrowingOf(change(before, after), { copies: [], consumers })).toEqual({ dropped, starved });
+  expect(narrowingOf(change(before, after), { copies: [], consumers })).toEqual({ dropped, starved, unsourced: [] });
 });
 
 it('does not take consumers that are unread for none', () => {

@@ -79,7 +79,9 @@ export function findingTitle(t: Translate, finding: Described, name: string): st
 }
 
 export function intentTitle(t: Translate, { code, name }: Pick<FindingIntent, 'code' | 'name'>): string {
-  return t(messageOf({ code, values: {} }, 'title'), { subject: fullName(name), count: 1 });
+  const subject = fullName(name);
+  const TheAccount = asSentence(t('incidents:theAccount', { subject }));
+  return t(messageOf({ code, values: {} }, 'title'), { subject, TheAccount, count: 1 });
 }
 
 export interface GuideStep {
