@@ -27,7 +27,7 @@ import { KeyRestoreDialog, type KeyRestoreDialogProps } from './key-restore-dial
 import { KeyValue, type KeyPlace } from './key-value.tsx';
 import { KeyWriteDialog } from './key-write-dialog.tsx';
 import { useBucketLimits, useHeldKeys } from './use-held-keys.ts';
-import { useMirrorRefusal } from './use-mirror-refusal.ts';
+import { useWriteRefusal } from './use-write-refusal.ts';
 
 interface KeyPanelProps extends KeyPlace {
   /** The latest revision seen by the watch; a change triggers a refetch. `null` if unknown. */
@@ -47,7 +47,7 @@ export function KeyPanel({ revision, isConnected, onClose, ...place }: KeyPanelP
   const [isWriting, setWriting] = useKeptState(`write key\n${stream}\n${name}`, v.boolean(), () => false);
   const mayWrite = useMay('query:keyWrite');
   const mayPurge = useMayRemove();
-  const asMirror = useMirrorRefusal(stream);
+  const noWrites = useWriteRefusal(stream);
   const [removal, setRemoval] = useState<Pick<KeyRemoveDialogProps, 'kind' | 'revision' | 'seenAt'> | null>(null);
   const [restoring, setRestoring] = useState<Pick<KeyRestoreDialogProps, 'restored' | 'current'> | null>(null);
   const [picked, pick] = useState<Count | null>(null);
@@ -71,7 +71,7 @@ export function KeyPanel({ revision, isConnected, onClose, ...place }: KeyPanelP
     invalidateAccountQuery('keyHistory');
   };
   const unread = answer?.ok === true ? undefined : t('buckets:keys.valueUnknown');
-  const refused = asMirror ?? (isConnected ? unread : t('client:connection.refused'));
+  const refused = noWrites ?? (isConnected ? unread : t('client:connection.refused'));
   // A purge would leave what is stored under another name, though it promises all revisions.
   const unremovable = (kind: 'delete' | 'purge') => {
     const origin = (kind === 'purge' ? entries.find(({ storedAs }) => storedAs) : newest)?.storedAs;

@@ -32,7 +32,7 @@ import { keyColumns } from './key-columns.tsx';
 import { KeyPanel } from './key-panel.tsx';
 import { KeyWriteDialog } from './key-write-dialog.tsx';
 import { useBucketLimits, useHeldKeys, useRecount } from './use-held-keys.ts';
-import { useMirrorRefusal } from './use-mirror-refusal.ts';
+import { useWriteRefusal } from './use-write-refusal.ts';
 
 /** `key`: the selected key. `watch`: the pattern of watched keys. */
 const search = v.object({
@@ -54,7 +54,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const [at, set] = usePageSearch(search);
   const [isNew, setNew] = useKeptState(`new key\n${stream}`, v.boolean(), () => false);
   const mayWrite = useMay('query:keyWrite');
-  const asMirror = useMirrorRefusal(stream);
+  const noWrites = useWriteRefusal(stream);
   const keys = useKeys(stream, at.watch, own === 'live', useIncarnation(stream));
   const limits = useBucketLimits(stream);
   const rows = useHeldKeys(keys.rows, limits);
@@ -160,10 +160,10 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
       fill
       title={<Name text={bucket} />}
       tabs={<LinkTabs label={t('buckets:keys.tabs')} current="keys" tabs={tabs} />}
-      lead={asMirror ?? (origin && t('buckets:keys.storedAs', { origin: literal(origin) }))}
+      lead={noWrites ?? (origin && t('buckets:keys.storedAs', { origin: literal(origin) }))}
       actions={
         mayWrite && (
-          <Button refused={own === 'live' ? asMirror : t('client:connection.refused')} onClick={() => setNew(true)}>
+          <Button refused={own === 'live' ? noWrites : t('client:connection.refused')} onClick={() => setNew(true)}>
             {t('buckets:keys.new')}
           </Button>
         )

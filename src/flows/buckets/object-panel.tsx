@@ -15,7 +15,7 @@ import { useTranslation } from '#ui/translate.ts';
 import { Name } from '#widgets/name.tsx';
 import { named, useQuestion } from '#flows/guard/questions.ts';
 import { ConfirmDialog } from '#flows/account/confirm-dialog.tsx';
-import { useMirrorRefusal } from './use-mirror-refusal.ts';
+import { useWriteRefusal } from './use-write-refusal.ts';
 
 export interface ObjectPanelProps {
   readonly stream: StreamKey;
@@ -30,7 +30,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const download = useJob('download', stream);
   const mayDelete = useMay('query:objectDelete');
   const question = useQuestion({ bucket: stream });
-  const asMirror = useMirrorRefusal(stream);
+  const noWrites = useWriteRefusal(stream);
   const [toDelete, setToDelete] = useState<Pick<ListedObject, 'revision' | 'modified'> | null>(null);
   const { entry, name, misnamed, more, description, size, chunks, digest, at, metadata, headers, link } = object;
   const isBusy = download.view.state === 'running' || download.view.state === 'starting';
@@ -73,7 +73,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
           )}
           {mayDelete && (
             <Button
-              refused={canChange ? asMirror : t('client:connection.refused')}
+              refused={canChange ? noWrites : t('client:connection.refused')}
               onClick={() => setToDelete({ revision: object.revision, modified: object.modified })}
             >
               {t('buckets:objects.delete')}

@@ -35,7 +35,7 @@ import { ObjectPanel } from './object-panel.tsx';
 import { OrphanedChunksNotice } from './orphaned-chunks.tsx';
 import { Transfers } from './transfers.tsx';
 import { UploadDialog } from './upload-dialog.tsx';
-import { useMirrorRefusal } from './use-mirror-refusal.ts';
+import { useWriteRefusal } from './use-write-refusal.ts';
 
 /** `object`: the selected object. */
 const search = v.object({ object: searchText(''), filter: searchText(''), sort: searchText('name') });
@@ -58,8 +58,8 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   );
   const upload = useJob('upload', stream).view.state;
   const isBusy = upload === 'starting' || upload === 'running';
-  const asMirror = useMirrorRefusal(stream);
-  const refused = isBusy ? t('buckets:objects.oneAtATime') : asMirror;
+  const noWrites = useWriteRefusal(stream);
+  const refused = isBusy ? t('buckets:objects.oneAtATime') : noWrites;
   const columns = useMemo(() => objectColumns(t), [t]);
   const found = lastResult?.value ?? null;
   const rows = found?.objects ?? [];
@@ -68,7 +68,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   return (
     <Page
       title={t('buckets:objects.title', { bucket: literal(bucket) })}
-      lead={asMirror ?? t('buckets:objects.lead', { stream: literal(place.name) })}
+      lead={noWrites ?? t('buckets:objects.lead', { stream: literal(place.name) })}
       actions={
         <>
           {mayUpload && (

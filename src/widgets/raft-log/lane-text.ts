@@ -65,7 +65,8 @@ function progressOf({ catchUp, trend }: RaftLogLane) {
 /**
  * Marks a gap as busy if the replica is catching up, as a warning if it is not, and as unknown if it is not responding.
  */
-export function gapMark({ entries, messages, trend, mark }: RaftLogLane): HealthMark {
+export function gapMark({ entries, messages, trend, mark, lacksMessages }: RaftLogLane): HealthMark {
+  if (lacksMessages) return 'warn';
   if (messages.kind === 'leader') return 'ok';
   if (messages.kind !== 'exact') return 'unknown';
   // Any busy stream has up to a second of writes in flight, which the model counts as healthy.

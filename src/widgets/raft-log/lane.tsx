@@ -61,7 +61,9 @@ export function Lane({ log, lane, logScale, storeScale }: LaneProps) {
         <LaneBar shape={storeShape(log, lane, storeScale)} leads={leads} isLosing={mark === 'warn'} />
         <Caption
           positions={<StorePositions lane={lane} />}
-          gap={joinFacts([describeMessagesLag(t, lane.messages), progress])}
+          gap={
+            lane.lacksMessages ? t('model:store.damaged') : joinFacts([describeMessagesLag(t, lane.messages), progress])
+          }
           ink={leads ? 'text-text-3' : ink}
         />
       </div>

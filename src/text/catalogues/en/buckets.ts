@@ -3,6 +3,7 @@ export default {
   close: 'Close',
   cancel: 'Cancel',
   mirror: 'This bucket is a mirror of {{origin}}. Make changes there.',
+  notListening: 'This bucket takes no writes until its stream listens on {{subjects}}.',
   keys: {
     tabs: 'Bucket',
     storedAs: 'Keys are stored under the name {{origin}}, so this bucket’s clients do not find them.',

@@ -2,6 +2,7 @@ export default {
   close: '关闭',
   cancel: '取消',
   mirror: '此存储桶是 {{origin}} 的镜像。请在那里进行更改。',
+  notListening: '在其流监听 {{subjects}} 之前，此存储桶不接受写入。',
   keys: {
     tabs: '存储桶',
     storedAs: '键存储在名称 {{origin}} 之下，因此此存储桶的客户端找不到它们。',
