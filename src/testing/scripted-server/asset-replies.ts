@@ -50,7 +50,8 @@ export function message(stream: ScriptedStream, body: string) {
 
 /** A subject that the stream accepts. A stream that replicates others has none of its own. */
 function subjectOf(stream: ScriptedStream): string {
-  const [taken = `${stream.name}.>`] = streamConfig(stream).subjects;
+  const config: { readonly subjects?: readonly string[] } = streamConfig(stream);
+  const [taken = `${stream.name}.>`] = config.subjects ?? [];
   return taken.replace(/>$/, 'x');
 }
 
